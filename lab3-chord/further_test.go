@@ -119,6 +119,10 @@ func TestFurtherForwarding3A(t *testing.T) {
 
 // A supernode's reply to Publish must list its neighbours. Node 2 restarts while the first supernode in its list is
 // down, so it must publish to the second. Its files must stay listed while it is up, and expire after it crashes.
+//
+// In the second run, queries must get past supernode 2 while it is down, and reach it once it has restarted. Then
+// nodes 5 and 7 restart. Node 5 must not reuse a search ID, and must return node 7's file only once, although two
+// supernodes list it.
 func TestFurtherPublishing3A(t *testing.T) {
 	kazaa := searchtest.Kazaa{Supernodes: searchtest.Line(2), Ordinary: []searchtest.Ordinary{
 		{Knows: nodes(0, 1), Share: searchtest.Songs("Help.mp3")},
@@ -141,6 +145,7 @@ func TestFurtherPublishing3A(t *testing.T) {
 		n.WaitForExpiry()
 		n.Search(3, "help")
 	})
+	expectSearchesSurviveRestarts(t, 0)
 }
 
 // The only supernode is down for ten periods. Once it restarts, its node must publish there again, even without a
@@ -415,7 +420,8 @@ func TestFurtherOnlyTheOwnerStores3C(t *testing.T) {
 }
 
 // Node 10 joins between nodes 4 and 12. It must be in the ring while it waits for its keys, and know its successors and
-// its predecessor afterwards. In the second run, node 6 takes over a key, and node 3 joins without receiving any.
+// its predecessor afterwards. In the second run, node 8's reply to Notify must name its old predecessor. In the third
+// run, node 6 takes over a key, and node 3 joins without receiving any.
 func TestFurtherJoinerFindsItsNeighbours3C(t *testing.T) {
 	ring := chordtest.RingSetup{Machines: 16, Members: on(4, 12, 14, 15), Numbered: true, Bits: 4, Successors: 3}
 	ring.Played = ring.Members
@@ -438,9 +444,18 @@ func TestFurtherJoinerFindsItsNeighbours3C(t *testing.T) {
 		c.ExpectSuccessors(chordtest.Neighbours, 10, 12, 14, 15)
 		c.ExpectPredecessor(chordtest.Neighbours, 10, 4)
 	})
+	runRing(t, trio, func(c *chordtest.Ring) {
+		reply := c.Play(6).SayNotify(8, true)
+		if !reply.HasPredecessor || reply.Predecessor != c.Contact(4) {
+			c.Failf(chordtest.Neighbours, "node 8 replied to node 6's Notify with Predecessor = node %d and "+
+				"HasPredecessor = %t; expected its old predecessor, node 4, and true",
+				reply.Predecessor.Machine, reply.HasPredecessor)
+		}
+	})
 	runRing(t, slides, func(c *chordtest.Ring) {
 		c.Put(0, c.KeysFor(5)[0], "moves")
 		c.Join(6, 1)
+		c.ExpectPredecessor(chordtest.Neighbours, 6, 4)
 		c.Join(3, 1)
 		c.ExpectKeys()
 	})
@@ -522,6 +537,9 @@ func TestFurtherNodesCrash3D(t *testing.T) {
 }
 
 // Keys must stay available while their owner changes.
+//
+// In run 2, a repeated Take must not replace a newer value. In runs 3 to 12, a key's owner changes or crashes in the
+// middle of a Put or Get, which must find the new owner. In run 13, node 8's Take gets no reply, so it must keep the key.
 func TestFurtherKeysMove3D(t *testing.T) {
 	runRing(t, trio, func(c *chordtest.Ring) {
 		// Node 12 rejects its key for a second, so Put and Get must retry.
@@ -534,17 +552,15 @@ func TestFurtherKeysMove3D(t *testing.T) {
 		// Node 9 isn't in a ring, so it must reject a Take.
 		c.ExpectTakes(12, 9, false)
 
-		// A Take must not replace a newer value.
-		key = c.KeysFor(7)[0]
-		c.Put(8, key, "new")
-		c.Play(12).SayTake(8, chordapi.Item{Key: key, Value: "old"})
-		c.Get(8, key)
-
 		// Without a predecessor, node 8 must accept the crashed node's keys.
 		c.Crash(4)
 		c.Node(8).CheckPredecessor()
 		c.ExpectMine(c.Play(12), 8, c.KeysFor(3)[0], true)
 	})
+	expectTakeKeepsValues(t)
+	expectNewOwnerIsFound(t)
+	expectRepairIsAwaited(t)
+	expectUnansweredTakeKeepsKeys(t)
 }
 
 // Node 8 restarts and joins while the others still point to it. Its successor reports node 8 as its predecessor in the
@@ -598,6 +614,8 @@ func TestFurtherNeighboursLeave3D(t *testing.T) {
 
 // A node restarts before the others have noticed its crash. It is in no ring until it joins again,
 // so the others must close the ring without it. The second run has no rounds, so lookups must avoid the node.
+//
+// In the third run, node 8 is down during one of node 1's lookups. After it rejoins, node 1 must stop avoiding it.
 func TestFurtherNodeRestarts3D(t *testing.T) {
 	runRing(t, chordtest.RingSetup{Machines: 6, Stabilise: 200 * ms}, func(c *chordtest.Ring) {
 		c.Crash(2)
@@ -612,6 +630,7 @@ func TestFurtherNodeRestarts3D(t *testing.T) {
 		c.ExpectOwner(chordtest.DeadAreSkipped, 4, number(1))
 		c.ExpectOwner(chordtest.DeadAreSkipped, 0, number(2))
 	})
+	expectRejoinedNodeIsFound(t, 0)
 }
 
 // Nodes 1 to 4 belong in the same bucket, which has room for two. Every kind of message must move its sender to the end

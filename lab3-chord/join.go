@@ -6,7 +6,7 @@ import (
 )
 
 // Join adds the node to the ring of the node known. It returns nil when the node owns
-// its keys and its predecessor has been informed. (Stoica et al. 2001, section 4.4)
+// its keys and has tried to inform its predecessor. (Stoica et al. 2001, section 4.4)
 //
 // It returns an error if this fails or if another node has the same identifier. The node
 // is then in no ring, and Join may be called again.
@@ -31,8 +31,8 @@ func (c *Chord) Leave() error {
 
 // Notify handles the message of a node that may be the predecessor. The node accepts it
 // if it has no predecessor, or if args.Node is the present predecessor or closer than
-// that. While the node is leaving or does not own its keys yet, it accepts no
-// predecessor.
+// that. While the node is leaving or does not own its keys yet, it doesn't accept a new
+// predecessor. The reply contains the predecessor that the node had before this message.
 //
 // The node then sends args.Node the keys that it does not own any more (Chord.Take), and
 // keeps them until they have been accepted. A joining node receives a Take even if there
@@ -55,9 +55,10 @@ func (c *Chord) Take(args *chordapi.TakeArgs, reply *chordapi.TakeReply) {
 }
 
 // Leaving handles the message of a neighbour that leaves. The successor of args.Node
-// stores its items. If args.Node was this node's predecessor, args.Predecessor becomes the
-// new predecessor. Otherwise, args.Predecessor may replace the current predecessor only if it
-// is closer. The predecessor of args.Node takes over its successors.
+// stores its items, replacing any old copies. If args.Node was this node's predecessor,
+// args.Predecessor becomes the new predecessor. Otherwise, args.Predecessor may replace the
+// current predecessor only if it is closer. The predecessor of args.Node takes over its
+// successors. In a ring of two nodes, this node is both neighbours.
 //
 // The node does not accept the items if it is leaving too, is in no ring, or has a
 // predecessor between args.Node and itself. While it is joining, it may accept or refuse them.

@@ -119,6 +119,39 @@ func (n *Tiers) whyMissing(own, owner labrpc.NodeID) peertest.Reason {
 	return last
 }
 
+// reusedID describes an earlier Search that had the same ID as node m's latest one. The reason is empty if there is none.
+func (n *Tiers) reusedID(m labrpc.NodeID) peertest.Reason {
+	searches := n.Past.Sent("Supernode.Search")
+	latest := searches.From(int(m)).Last()
+	var args chordapi.SearchArgs
+	if latest == nil || latest.Payload.Unmarshal(&args) != nil {
+		return peertest.Reason{}
+	}
+	first := searches.Where(func(c *trace.Call) bool {
+		var other chordapi.SearchArgs
+		return c.Payload.Unmarshal(&other) == nil && other.ID == args.ID
+	}).First()
+	if first == latest {
+		return peertest.Reason{}
+	}
+	why := peertest.Because("; supernodes ignore an ID that they have seen, and node %d had already used this "+
+		"search's ID, %v, at %v", first.From, args.ID, peertest.MomentOf(first.Event))
+	return n.withCrash(why, fmt.Sprintf("node %d", m), m)
+}
+
+// showSilentNeighbour adds the last query that a supernode sent without getting a reply, if there is one.
+func (n *Tiers) showSilentNeighbour(b *trace.RuleError) {
+	for _, c := range slices.Backward(n.Past.Sent("Supernode.Query")) {
+		if silence := n.Past.Unanswered(c); silence != "" {
+			sent := peertest.Because("Node %d sent %v%s", c.From, peertest.Sent(c), silence)
+			b.Show(c.Event, "%v.", n.withCrash(sent, fmt.Sprintf("node %d", c.To), labrpc.NodeID(c.To)))
+			b.Because("If a neighbour doesn't respond, a supernode must still send the query to its other neighbours. " +
+				"It must also keep the silent neighbour, which may restart.")
+			return
+		}
+	}
+}
+
 // surplusHit explains a hit that the search of node m must not find. It violates [NoStaleEntry] if its owner is down,
 // and [AnswersAreTrue] otherwise.
 func (n *Tiers) surplusHit(m labrpc.NodeID, query string, hit chordapi.Hit) *trace.RuleError {

@@ -36,7 +36,9 @@ func (w *SearchWorld) checkHits(asker labrpc.NodeID, query string, hits, must []
 		key := fmt.Sprint(hit.Owner, hit.File.Name)
 		if seen[key] {
 			fail(Rules.Broken(AnswersAreTrue, "node %d's search for %q returned %q at node %d twice",
-				asker, query, hit.File.Name, hit.Owner), hit.Owner)
+				asker, query, hit.File.Name, hit.Owner).
+				Because("A search can learn of the same file more than once. In KaZaA, for example, a node's old "+
+					"supernode lists its files until they expire."), hit.Owner)
 		}
 		seen[key] = true
 		if hit.Owner != asker && !slices.Contains(must, hit) {

@@ -1,0 +1,201 @@
+// This file has the runs in which a ring changes in the middle of an operation. Their rings have no rounds, and the
+// test calls each operation only once, so any retry is up to the node.
+
+package chord_test
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	"distlabs/lab3-chord/chordapi"
+	"distlabs/lab3-chord/chordtest"
+	"distlabs/lab3-chord/peertest"
+	"distlabs/labrpc"
+)
+
+// expectNewOwnerIsFound interrupts a Put or a Get on node 8. While its request is on the way to node 12, node 10 joins
+// and takes over the key. Node 12 then rejects the request, or crashes before it arrives.
+func expectNewOwnerIsFound(t *testing.T) {
+	cases := []struct {
+		crashes  bool
+		handover time.Duration // how long node 10 rejects the key too
+	}{
+		{crashes: false, handover: 300 * ms},
+		{crashes: true, handover: 300 * ms},
+		{crashes: true, handover: 3 * time.Second}, // node 8 may give up, but only with an error
+	}
+	for _, tc := range cases {
+		for _, operation := range []string{"Put", "Get"} {
+			runRing(t, trio, func(c *chordtest.Ring) {
+				key := c.KeysFor(9)[0]
+				for _, p := range on(10, 12) {
+					c.Play(p).Store(&chordapi.StoreArgs{Key: key, Value: "old"}, &chordapi.StoreReply{})
+				}
+				c.Play(4).OwnsNothingFor(time.Hour)
+				use := interruptUse(c, operation, key, 10, func() {
+					c.Play(10).IsBetween(8, 12, 4, 8)
+					c.Play(10).OwnsNothingFor(tc.handover)
+					c.Play(12).IsBetween(10, 4, 8, 10)
+					c.Play(12).OwnsNothingFor(time.Hour)
+					if tc.crashes {
+						c.Crash(12)
+					}
+					c.Play(10).SayNewSuccessor(8)
+					c.Sleep(tc.handover)
+				})
+				var stored chordapi.FetchReply
+				c.Play(10).Fetch(&chordapi.FetchArgs{Key: key}, &stored)
+				switch {
+				case use.err != nil:
+					use.expectErrorIsJustified()
+				case operation == "Put" && stored.Value != "new":
+					use.failf("returned nil, but the key's new owner, node 10, didn't store the value")
+				case operation == "Get" && (!use.found || use.value != "old"):
+					use.failf("returned (%q, %t, nil), but the key's new owner, node 10, has the value %q",
+						use.value, use.found, "old")
+				}
+			})
+		}
+	}
+}
+
+// expectRepairIsAwaited crashes node 12 while a request from node 8's Put or Get is on the way there, and repairs the
+// ring a moment later. Until then, the next node rejects the key. In the ring of two, even the lookup may fail.
+func expectRepairIsAwaited(t *testing.T) {
+	for _, members := range [][]labrpc.NodeID{on(4, 8, 12), on(8, 12)} {
+		for _, operation := range []string{"Put", "Get"} {
+			circle := chordtest.RingSetup{Machines: 13, Members: members, Numbered: true, Bits: 4}
+			runRing(t, circle, func(c *chordtest.Ring) {
+				key, newOwner := c.KeysFor(9)[0], members[0]
+				use := interruptUse(c, operation, key, newOwner, func() {
+					c.Crash(12)
+					c.Sleep(200 * ms)
+					for range 3 {
+						c.Node(8).Stabilise()
+						c.Node(newOwner).CheckPredecessor()
+					}
+				})
+				if use.err != nil {
+					use.expectErrorIsJustified()
+				} else if operation == "Put" {
+					c.ExpectHeld(chordtest.GetFindsWhatWasPut, newOwner, key)
+				}
+			})
+		}
+	}
+}
+
+// An interruptedUse is a finished call of Put or Get on node 8, during which the key got a new owner.
+type interruptedUse struct {
+	c        *chordtest.Ring
+	call     string // such as `Get("x") on node 8`
+	method   string // the request that the call sends to the owner
+	newOwner labrpc.NodeID
+
+	began, repaired, returned time.Duration
+
+	value string
+	found bool
+	err   error
+}
+
+// interruptUse calls Put(key, "new") or Get(key) on node 8, and runs change while the first request to the owner is in
+// flight. When change returns, newOwner must be ready to accept the key.
+func interruptUse(c *chordtest.Ring, operation, key string, newOwner labrpc.NodeID, change func()) *interruptedUse {
+	u := &interruptedUse{
+		c:        c,
+		call:     fmt.Sprintf("%s(%q) on node 8", operation, key),
+		method:   "Chord.Fetch",
+		newOwner: newOwner,
+		began:    c.Now(),
+	}
+	if operation == "Put" {
+		u.method = "Chord.Store"
+	}
+	interruptRequest(c, chordtest.GetFindsWhatWasPut, u.call, u.method, func() {
+		if operation == "Put" {
+			u.err = c.Node(8).Put(key, "new")
+		} else {
+			u.value, u.found, u.err = c.Node(8).Get(key)
+		}
+		u.returned = c.Now()
+	}, func() {
+		change()
+		u.repaired = c.Now()
+	})
+	return u
+}
+
+// expectErrorIsJustified fails the test if the call gave up early, or had plenty of time to find the new owner.
+func (u *interruptedUse) expectErrorIsJustified() {
+	const limit = time.Second // well within the handout's "about two seconds"
+	took := u.returned - u.began
+	if took < limit {
+		u.failf("returned an error after only %s: %v", peertest.Seconds(took), u.err)
+	}
+	if repair := u.repaired - u.began; repair < limit {
+		u.failf("returned an error after %s, although node %d had become the key's owner within the first %s: %v",
+			peertest.Seconds(took), u.newOwner, peertest.Seconds(repair), u.err)
+	}
+}
+
+// failf fails the test, and shows where the call sent its last request.
+func (u *interruptedUse) failf(format string, args ...any) {
+	b := chordtest.Rules.Broken(chordtest.GetFindsWhatWasPut, "%s %s", u.call, fmt.Sprintf(format, args...))
+	last := u.c.Past.Sent(u.method).Last()
+	b.Show(last.Event, "Node %d sent its last %v%s.", last.From, peertest.Sent(last), u.c.Past.Unanswered(last))
+	u.c.Fail(b.Because("If the lookup fails, or the owner rejects the key or doesn't respond, look up the owner " +
+		"again and retry. Return an error if that hasn't worked after about two seconds."))
+}
+
+// expectUnansweredTakeKeepsKeys lets node 6 notify node 8 and crash before its key arrives. Node 8 has the only copy,
+// and must serve it again once it has noticed the crash.
+func expectUnansweredTakeKeepsKeys(t *testing.T) {
+	runRing(t, trio, func(c *chordtest.Ring) {
+		key := c.KeysFor(5)[0]
+		c.Put(8, key, "kept")
+		c.Net().SetLinks(labrpc.Link{Delay: labrpc.Fixed(10 * ms)})
+		notify := &chordapi.NotifyArgs{Node: c.Contact(6), Joining: true}
+		go c.Play(6).Send(8, "Chord.Notify", notify, &chordapi.NotifyReply{})
+		c.Sleep(15 * ms)
+		c.Crash(6)
+		c.Sleep(3 * time.Second) // node 8 may resend the Take for a while
+		c.Node(8).CheckPredecessor()
+		c.Play(4).SayNotify(8, false)
+		c.Get(8, key)
+	})
+}
+
+// expectJoinWithSilentPredecessor crashes node 4 after node 6 has found its place between nodes 4 and 8. The successor
+// accepts node 6 and sends its key, so the first call of Join must succeed.
+func expectJoinWithSilentPredecessor(t *testing.T) {
+	circle := chordtest.RingSetup{Machines: 13, Members: on(1, 4, 8, 12), Numbered: true, Bits: 4}
+	runRing(t, circle, func(c *chordtest.Ring) {
+		key := c.KeysFor(5)[0]
+		c.Put(8, key, "moves")
+		var err error
+		interruptRequest(c, chordtest.JoinSucceeds, "Join on node 6", "Chord.Notify",
+			func() { err = c.Node(6).Join(1) },
+			func() { c.Crash(4) })
+		if err != nil {
+			c.Fail(chordtest.Rules.Broken(chordtest.JoinSucceeds,
+				"Join on node 6 returned an error after its predecessor, node 4, crashed at %v: %v", c.Past.Crash(4), err).
+				Because("Join must succeed even if the predecessor doesn't respond, because the successor has " +
+					"already handed over the keys."))
+		}
+		c.ExpectHeld(chordtest.EachKeyAtItsOwner, 6, key)
+	})
+}
+
+// interruptRequest runs operation, and runs change between the sending and the arrival of the run's first request with
+// this method. It returns when both have finished. Failures refer to the operation by name.
+func interruptRequest(c *chordtest.Ring, rule, name, method string, operation, change func()) {
+	c.Net().SetLinks(labrpc.Link{Delay: labrpc.Fixed(2 * peertest.Pause)}) // long enough for WaitFor to notice
+	c.While(func() { c.Within(rule, name, time.Minute, operation) }, func() {
+		c.WaitFor(rule, fmt.Sprintf("a %s for %s", method, name), 20*time.Second, func() bool {
+			return len(c.Past.Sent(method)) > 0
+		})
+		change()
+	})
+}
