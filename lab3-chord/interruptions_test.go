@@ -5,6 +5,7 @@ package chord_test
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 	"time"
 
@@ -185,6 +186,31 @@ func expectJoinWithSilentPredecessor(t *testing.T) {
 					"already handed over the keys."))
 		}
 		c.ExpectHeld(chordtest.EachKeyAtItsOwner, 6, key)
+	})
+}
+
+// expectUnansweredLeavingKeepsKeys crashes node 12 while node 8's Leaving is on the way there. Node 8 must either give
+// its key to node 4, or keep it and return an error.
+func expectUnansweredLeavingKeepsKeys(t *testing.T) {
+	circle := chordtest.RingSetup{Machines: 13, Members: on(4, 8, 12), Numbered: true, Bits: 4}
+	runRing(t, circle, func(c *chordtest.Ring) {
+		key := c.KeysFor(7)[0]
+		c.Put(8, key, "kept")
+		var err error
+		interruptRequest(c, chordtest.LeaverHandsOver, "Leave on node 8", "Chord.Leaving", func() {
+			err = c.Node(8).Leave()
+		}, func() {
+			c.Crash(12)
+			c.Node(4).CheckPredecessor()
+		})
+		if err != nil {
+			c.ExpectHeld(chordtest.LeaverHandsOver, 8, key)
+		} else if !slices.Contains(c.Node(4).State().Keys, key) {
+			c.Fail(chordtest.Rules.Broken(chordtest.LeaverHandsOver, "Leave on node 8 returned nil, but its successor, "+
+				"node 12, crashed at %v without receiving the key %q, and node 4 doesn't have it either",
+				c.Past.Crash(12), key).
+				Because("If the successor doesn't respond to Chord.Leaving, update your successor list and retry."))
+		}
 	})
 }
 
