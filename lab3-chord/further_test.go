@@ -630,7 +630,7 @@ func TestFurtherNodeRestarts3D(t *testing.T) {
 		c.ExpectOwner(chordtest.DeadAreSkipped, 4, number(1))
 		c.ExpectOwner(chordtest.DeadAreSkipped, 0, number(2))
 	})
-	expectRejoinedNodeIsFound(t, 0)
+	expectRejoinedNodeIsFound(t, chordtest.WrongFingers) // a wrong lookup also causes wrong fingers, so report the lookup
 }
 
 // Nodes 1 to 4 belong in the same bucket, which has room for two. Every kind of message must move its sender to the end
