@@ -59,6 +59,16 @@ func TestProposedRoster(t *testing.T) {
 	require.ErrorContains(t, c.Preview.Err(), "1 uncertain case")
 	require.Contains(t, text, "roster-2.csv")
 	require.NotContains(t, trialtest.ReadText(t, agreed), "Miller_Bob")
+
+	// Repeating the first command keeps whatever the staff have typed into the copy.
+	saved := filepath.Join(dir, "out", "earlier-roster.csv")
+	find(filepath.Join(dir, "roster.csv"))
+	require.NoFileExists(t, saved)
+	const edited = "name,sid,hand_in\nBob Miller,18,none\n"
+	require.NoError(t, os.WriteFile(agreed, []byte(edited), 0o644))
+	_, text = find(filepath.Join(dir, "roster.csv"))
+	require.Contains(t, text, saved)
+	require.Equal(t, edited, trialtest.ReadText(t, saved))
 }
 
 // The preview lists the extensions that Moodle has granted.

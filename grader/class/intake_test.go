@@ -155,8 +155,9 @@ func TestTheStaffChooseBetweenCopies(t *testing.T) {
 	require.Equal(t, []int{held, 10, held}, o.finalColumn())
 	require.Equal(t, []int{held, 10, held}, o.finalPoints(), "the course grade waits too")
 
+	o.write("export/AdaQuill-draft/greet.go", "package toy // draft", semesterBegin)
 	o.gradeClass(fmt.Sprintf(typedRoster, "ada (1)", "", ""), "2020-12-20")
-	require.Equal(t, []int{8, 10, 0}, o.finalColumn(), "the older copy has no row")
+	require.Equal(t, []int{8, 10, 0}, o.finalColumn(), "the other copies have no rows")
 }
 
 // Cleo's folder mentions Ben's login.

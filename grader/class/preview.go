@@ -68,7 +68,11 @@ func newPreview(lab *marks.Lab, handIns []handin.HandIn, roster *decision.Roster
 	}
 	p.extended = roster.Extended(zone)
 	p.unused = slices.Concat(roster.List().Unused, deadlines.Unused)
-	p.warnings = slices.Concat(p.aboutMoodle(), p.aboutGroups(), handin.Attempts(handIns), p.aboutRows(roster.List()))
+	var unmatched []handin.HandIn // the roster's hand_in column decides between a listed student's versions
+	for _, i := range p.others {
+		unmatched = append(unmatched, handIns[i])
+	}
+	p.warnings = slices.Concat(p.aboutMoodle(), p.aboutGroups(), handin.Attempts(unmatched), p.aboutRows(roster.List()))
 	return p, nil
 }
 

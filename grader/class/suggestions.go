@@ -7,6 +7,7 @@ import (
 
 	"distlabs/grader/disk"
 	"distlabs/grader/handin"
+	"distlabs/grader/internal/fileop"
 	"distlabs/grader/people"
 	"distlabs/grader/say"
 )
@@ -26,7 +27,36 @@ func (c *Class) propose() error {
 		"column. It is only for this lab, so start each lab from your original roster. "+
 		"Check the matches, then use the copy as your roster: -roster %s",
 		file, students, say.Plural(students, "student"), say.Quote(file))
+	if err := c.keepEdits(file); err != nil {
+		return err
+	}
 	return disk.Replace(file, text)
+}
+
+// keepEdits saves an earlier copy of the roster if it has hand_in cells that the new copy will lack, because the staff
+// may have typed them.
+func (c *Class) keepEdits(file string) error {
+	earlier, err := people.Read(file)
+	if err != nil {
+		return nil // there is no earlier roster
+	}
+	cells := make(map[string][]string) // by student
+	for i, row := range c.Roster.List().Rows {
+		cells[row.String()] = append(cells[row.String()], row.HandIn, c.Preview.places[i].Suggested)
+	}
+	isLost := func(row people.Row) bool {
+		return row.HandIn != "" && !slices.Contains(cells[row.String()], row.HandIn)
+	}
+	if !slices.ContainsFunc(earlier.Rows, isLost) {
+		return nil
+	}
+	saved := filepath.Join(c.Out, "earlier-roster.csv")
+	for n := 2; disk.Exists(saved); n++ {
+		saved = filepath.Join(c.Out, fmt.Sprintf("earlier-roster-%d.csv", n))
+	}
+	c.Preview.warnings = append(c.Preview.warnings, fmt.Sprintf("%s had other matches, so it was moved to %s. "+
+		"If you entered them, pass that file with -roster", file, saved))
+	return fileop.Rename(file, saved)
 }
 
 // newCandidates returns, by row, a submission that would be suggested for the student and that the earlier grading didn't

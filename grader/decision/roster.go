@@ -104,7 +104,7 @@ func (r *Roster) Places(all []people.Team) (places []Place, left []int) {
 	taken := make([]bool, len(all))
 	assigned := people.Assign(r.List().Rows, all)
 	similar := people.Resembling(r.List().Rows, all, assigned)
-	index := people.NewIndex(all)
+	discarded := discardedCopies(r.List().Rows, all, assigned)
 	for i, found := range assigned {
 		row := r.List().Rows[i]
 		place := Place{Student: row.String(), Of: -1, line: row.Line}
@@ -126,7 +126,7 @@ func (r *Roster) Places(all []people.Team) (places []Place, left []int) {
 			place.Of = found[0]
 			place.Person, place.Member = row.Student(all[found[0]])
 			place.Similar = row.Similar(all[found[0]])
-			place.similar = replacedBy(row, index, all)
+			place.similar = discarded[i]
 		case len(names) == 1:
 			place.Unclear = fmt.Sprintf("several students on the roster match the submission %s; %s",
 				names[0], matchingAdvice(place.Person, all, found[:1]))
@@ -153,19 +153,32 @@ func (r *Roster) Places(all []people.Team) (places []Place, left []int) {
 	return places, left
 }
 
-// replacedBy returns the authors of the files that are named exactly after a student, if the row's hand_in cell decides
-// which submission counts. They must not get a second row in the grade files, which a platform would take for the student's.
-func replacedBy(row people.Row, index *people.Index, all []people.Team) (authors []people.Person) {
-	if row.HandIn == "" {
+// discardedCopies returns, by row, the authors of the files that mention only students whose hand_in cell names another
+// submission. They must not get a row in the grade files, because a platform could take it for the student's.
+func discardedCopies(rows []people.Row, all []people.Team, assigned [][]int) map[int][]people.Person {
+	if !slices.ContainsFunc(rows, func(row people.Row) bool { return row.HandIn != "" }) {
 		return nil
 	}
-	row.HandIn = ""
-	for _, s := range index.Find(row) {
-		if p := all[s].People; len(p) == 1 && p[0].IDs() == "" {
-			authors = append(authors, p[0])
+	undecided := slices.Clone(rows)
+	for i := range undecided {
+		undecided[i].HandIn = ""
+	}
+	candidates := people.Resembling(undecided, all, assigned)
+	isOpen := make(map[people.Member]bool)
+	for i, some := range candidates {
+		for _, m := range some {
+			isOpen[m] = isOpen[m] || rows[i].HandIn == "" || len(assigned[i]) != 1 || assigned[i][0] == m.Of
 		}
 	}
-	return authors
+	copies := make(map[int][]people.Person)
+	for i, some := range candidates {
+		for _, m := range some {
+			if !isOpen[m] {
+				copies[i] = append(copies[i], all[m.Of].People[m.At])
+			}
+		}
+	}
+	return copies
 }
 
 // propose marks the place as unclear, and names the submissions whose authors resemble the student in a row.

@@ -239,8 +239,9 @@ func strayClass(l *listing, labs []string) error {
 			len(l.dirs), few(l.dirs)))
 	}
 	if archives := l.archives(); !l.hasLab(labs) && repeats(archives, labs, otherGoFiles) {
-		return unknownClass(l.path, fmt.Sprintf("it contains both .go files and %d archives (%s); "+
-			"move each student's .go files into a separate folder", len(archives), few(archives)))
+		loose := slices.DeleteFunc(slices.Clone(l.files), func(name string) bool { return path.Ext(name) != ".go" })
+		return unknownClass(l.path, fmt.Sprintf("it contains both .go files and %d archives; "+
+			"move each of those files (%s) into a folder named after its student", len(archives), few(loose)))
 	}
 	return nil
 }

@@ -203,7 +203,11 @@ func (v *ClassView) Facts() (lines []string) {
 	for _, u := range slices.Concat(v.Report.omitted...) {
 		if !v.Report.needsDecision(u) && u.cause != suggested {
 			student := record.Identifier(u.student)
-			lines = append(lines, v.Report.omissionLine(student, u)+". "+v.Report.advice(u.question, student))
+			line := v.Report.omissionLine(student, u)
+			if u.cause.isFact { // the other lines already end with their advice
+				line += ". " + v.Report.advice(u.question, student)
+			}
+			lines = append(lines, line)
 		}
 	}
 	return lines

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"distlabs/grader/decision"
 	"distlabs/grader/internal/record"
 	"distlabs/grader/marks"
 	"distlabs/grader/say"
@@ -30,6 +31,11 @@ func (r *Report) News(about ...*marks.Grade) []string {
 		if !named[s.Key] && slices.ContainsFunc(about, isAbout) {
 			named[s.Key] = true
 			lines = append(lines, fmt.Sprintf("%s: %s", say.Plain(s.Name), effects[s.Key]))
+		}
+	}
+	for _, g := range about {
+		if decision.Submitted(g) && !r.hasStudent(g) {
+			lines = append(lines, fmt.Sprintf("%s earns %s, but isn't matched to a student yet", say.Plain(g.Student), scoreOf(g)))
 		}
 	}
 	if r.olderRoster {

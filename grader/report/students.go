@@ -121,6 +121,11 @@ func (r *Report) decideRecord(grades []*marks.Grade) (err error) {
 // gradebook returns what the platform showed.
 func (r *Report) gradebook() *record.Gradebook { return &r.newRecord.Gradebook }
 
+// hasStudent reports whether a submission counts for anyone.
+func (r *Report) hasStudent(g *marks.Grade) bool {
+	return slices.ContainsFunc(r.newRecord.Students, func(s *record.Student) bool { return s.Submission == record.Key(g) })
+}
+
 // IsOrphan reports whether an override belongs to nobody in the class. It is valid after [Report.Standings].
 func (r *Report) IsOrphan(o decision.Override) bool {
 	return !o.Everybody && !slices.ContainsFunc(r.results, o.Of) && !slices.ContainsFunc(r.submissions, o.Of)

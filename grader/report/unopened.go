@@ -41,13 +41,9 @@ func (r *Report) unopenedAdvice(q question, student string) string {
 // unopenedWithoutStudent returns a case for each submission that will be held as soon as its student is known, so that
 // the staff can repair both problems at once.
 func (r *Report) unopenedWithoutStudent() (cases []openCase) {
-	hasStudent := make(map[string]bool)
-	for _, s := range r.newRecord.Students {
-		hasStudent[s.Submission] = true
-	}
 	for _, g := range r.submissions {
 		work := r.newRecord.Submissions[record.Key(g)].Unopened
-		if !hasStudent[record.Key(g)] && couldGainFrom(g, work) && r.newRecord.HasOpenSuggestions() {
+		if couldGainFrom(g, work) && !r.hasStudent(g) && r.newRecord.HasOpenSuggestions() {
 			c := caseOf(g, say.Plain(work.Why))
 			c.Commands = []string{r.unpackedCommand(g.Slug)}
 			cases = append(cases, c)

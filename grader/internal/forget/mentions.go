@@ -2,6 +2,7 @@ package forget
 
 import (
 	"bytes"
+	"fmt"
 	"io"
 	"io/fs"
 	"os"
@@ -12,6 +13,8 @@ import (
 	"unicode/utf8"
 
 	"distlabs/grader/internal/locate"
+	"distlabs/grader/internal/mention"
+	"distlabs/grader/say"
 )
 
 // remainingFiles returns the text files that still mention the student. It searches the folder with the reports, and
@@ -36,6 +39,21 @@ func (f *eraser) remainingFiles(reports []*storedReport) (files []string) {
 		})
 	}
 	return files
+}
+
+// printUnmatched names the submissions that count for nobody on the roster, but whose names mention the student. A name
+// doesn't prove who wrote them, so the staff must decide.
+func (f *eraser) printUnmatched(reports []*storedReport) {
+	student := mention.Student{Name: f.person.Name, IDs: []string{f.person.Number, f.person.Login, f.person.Email}}
+	for _, r := range reports {
+		index := mention.NewIndex([]mention.Student{student}, r.handIns)
+		for _, g := range r.grades {
+			if g.Roster == nil && g != r.grade && !slices.Contains(r.results, g) && len(index.In(g.Student)) > 0 {
+				fmt.Printf("not deleted: the submission %q in %s may also be the student's. If it is, run forget with that name too\n",
+					say.Plain(g.Student), r.dir)
+			}
+		}
+	}
 }
 
 // readText replaces a buffer's contents by a file's, and returns false if the file is unreadable or binary. It stops at
