@@ -45,15 +45,18 @@ func testPage(t *testing.T, r *running) {
 	page.Until(`document.querySelectorAll("#drawing .logs tr:has(.done)").length === 3`)
 	page.Keep("light.png")
 
+	// A node that comes back may win the next election, and is then shown as the leader.
+	isRunning := fmt.Sprintf(`%s.textContent.includes("up") || %[1]s.matches(".leader") && !%[1]s.textContent.includes("paused")`,
+		node(leader))
 	click(leader, "Kill")
 	page.Until(node(leader) + `.matches(".down")`)
 	page.Until(`document.querySelector(".node.leader")`)
 	click(leader, "Start")
-	page.Until(node(leader) + `.textContent.includes("up")`)
+	page.Until(isRunning)
 	click(leader, "Pause")
 	page.Until(node(leader) + `.textContent.includes("paused")`)
 	click(leader, "Resume")
-	page.Until(node(leader) + `.textContent.includes("up")`)
+	page.Until(isRunning)
 
 	page.Eval(`document.querySelector("#group input").click()`)
 	for _, part := range []string{"#drawing svg", "#partition"} { // the audience of a lecture sees both
