@@ -1,6 +1,7 @@
 package clocks_test
 
 import (
+	"sync"
 	"testing"
 	"time"
 
@@ -54,6 +55,9 @@ func TestSlowLinkToOneMachine1B(t *testing.T) {
 
 // Three of six machines are down. The others agree, and the averager does not wait for
 // one machine after the other.
+//
+// In the second run, machine 1 crashes after its clock has been read. The round must end without waiting for it to
+// restart, and the others must still be adjusted.
 func TestDeadMachinesAreLeftOut1B(t *testing.T) {
 	runGroup(t, clockstest.Averaging{
 		Machines: []clockstest.Hardware{{}, {Ahead: 3 * time.Second}, {Ahead: 6 * time.Second},
@@ -65,6 +69,21 @@ func TestDeadMachinesAreLeftOut1B(t *testing.T) {
 		}
 		g.Round()
 		g.Expect(clockstest.LiveOnly, 3*time.Second, 0, 0, 1, 2)
+	})
+	runGroup(t, clockstest.Averaging{
+		Machines: []clockstest.Hardware{{}, {Ahead: 3 * time.Second}, {Ahead: 6 * time.Second}},
+		Link:     labrpc.Link{Delay: labrpc.Fixed(10 * ms)},
+	}, func(g *clockstest.Group) {
+		var outage sync.WaitGroup
+		outage.Go(func() {
+			g.Sleep(25 * ms) // the adjustments are on their way
+			g.Net().Crash(1)
+			g.Sleep(5 * g.Net().CallTimeout())
+			g.Net().Restart(1)
+		})
+		g.Round()
+		g.Expect(clockstest.Average, 3*time.Second, 0, 0, 2)
+		outage.Wait()
 	})
 }
 

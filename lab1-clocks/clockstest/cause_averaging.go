@@ -262,3 +262,18 @@ func (w *watcher) showAdjusts(b *trace.RuleError, machine int) {
 			e.Time(), machine, args.Round, args.By.Round(rounding))
 	}
 }
+
+// slowRound reports a round that took longer than limit. If the averager repeated a call that had failed, it shows the
+// first such call.
+func (g *Group) slowRound(took, limit time.Duration) *trace.RuleError {
+	b := broken(RoundInTime, "a round took %v; the limit is two call timeouts (%v)", took, limit)
+	calls := g.watcher.Calls(g.began)
+	for _, c := range calls {
+		if c.Expired != nil && calls.Of(c.Method).To(c.To).Last().ID > c.Expired.ID {
+			b.Show(c.Event, "The averager sent %s to machine %d at %s, got no reply, and sent it again.",
+				c.Method, c.To, c.Time())
+			return b.Because("A machine can crash in the middle of a round, so don't retry a Call that returns false.")
+		}
+	}
+	return b
+}
