@@ -85,6 +85,9 @@ func TestFurtherIndex3A(t *testing.T) {
 // Servent 1 is between two scripted servents. It must respect the TTL, pass hits to the neighbour that sent the first
 // copy of the query, and ignore copies of its own query as well as unknown or late hits. It must acknowledge a query
 // without waiting for a crashed neighbour.
+//
+// In the second run, queries must get past neighbours that have just crashed. Servents then restart and join again.
+// They must be accepted, and must not reuse a query ID.
 func TestFurtherForwarding3A(t *testing.T) {
 	network := searchtest.Gnutella{
 		Graph:  searchtest.Line(3),
@@ -115,6 +118,7 @@ func TestFurtherForwarding3A(t *testing.T) {
 		query := &chordapi.QueryArgs{ID: 74, TTL: 2, From: 0, Query: "girl"}
 		left.MustSend(searchtest.Horizon, 1, "Servent.Query", query, &chordapi.Ack{})
 	})
+	expectFloodsSurviveCrashes(t, 0)
 }
 
 // A supernode's reply to Publish must list its neighbours. Node 2 restarts while the first supernode in its list is

@@ -2,6 +2,7 @@ package chord_test
 
 import (
 	"testing"
+	"time"
 
 	chord "distlabs/lab3-chord"
 	"distlabs/lab3-chord/chordapi"
@@ -86,6 +87,9 @@ func TestGnutellaDuplicatesAreNothingNew3A(t *testing.T) {
 // neighbours crash at once, so it must connect to others that it has heard of.
 //
 // In the third run, five servents join through servent 0. It must accept them all, although it needs only one.
+//
+// In the fourth run, queries must get past neighbours that have just crashed. Servents then restart and join again.
+// They must be accepted, and must not reuse a query ID.
 func TestGnutellaJoin3A(t *testing.T) {
 	g := searchtest.Gnutella{
 		Graph:      make(searchtest.Graph, 8),
@@ -130,6 +134,34 @@ func TestGnutellaJoin3A(t *testing.T) {
 			o.Sleep(o.Options.Period / 4)
 			o.ExpectLink(m, 0)
 		}
+	})
+	expectFloodsSurviveCrashes(t, searchtest.AnySlip)
+}
+
+// expectFloodsSurviveCrashes uses a star with servent 0 at its centre. The Period is long, so that servent 0 learns of
+// each crash in the middle of a flood, and not from a ping.
+func expectFloodsSurviveCrashes(t *testing.T, tolerate searchtest.Slips) {
+	g := searchtest.Gnutella{
+		Graph:    searchtest.RegularTree(7, 1),
+		Period:   time.Minute,
+		Songs:    songs{6: searchtest.Songs("Help.mp3")},
+		Tolerate: tolerate,
+	}
+	runGnutella(t, g, func(o *searchtest.Overlay) {
+		o.Sleep(time.Second)
+		o.Crash(2, 4)
+		o.ExpectEverybody(o.Search(7, "help"))
+		o.Crash(3, 7)
+		o.ExpectEverybody(o.Search(0, "help"))
+
+		o.Sleep(time.Second)
+		o.Restart(2, 7)
+		o.Sleep(time.Second) // a call that failed before the restart could otherwise remove the new link
+		for _, m := range nodes(2, 7) {
+			o.Join(m, 0)
+			o.ExpectLink(m, 0)
+		}
+		o.ExpectEverybody(o.Search(7, "help"))
 	})
 }
 

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"distlabs/lab3-chord/chordapi"
 	"distlabs/lab3-chord/peertest"
@@ -121,35 +122,53 @@ func (n *Tiers) whyMissing(own, owner labrpc.NodeID) peertest.Reason {
 
 // reusedID describes an earlier Search that had the same ID as node m's latest one. The reason is empty if there is none.
 func (n *Tiers) reusedID(m labrpc.NodeID) peertest.Reason {
-	searches := n.Past.Sent("Supernode.Search")
-	latest := searches.From(int(m)).Last()
-	var args chordapi.SearchArgs
-	if latest == nil || latest.Payload.Unmarshal(&args) != nil {
+	latest := n.Past.Sent("Supernode.Search").From(int(m)).Last()
+	if latest == nil {
 		return peertest.Reason{}
 	}
-	first := searches.Where(func(c *trace.Call) bool {
-		var other chordapi.SearchArgs
-		return c.Payload.Unmarshal(&other) == nil && other.ID == args.ID
-	}).First()
-	if first == latest {
-		return peertest.Reason{}
-	}
-	why := peertest.Because("; supernodes ignore an ID that they have seen, and node %d had already used this "+
-		"search's ID, %v, at %v", first.From, args.ID, peertest.MomentOf(first.Event))
-	return n.withCrash(why, fmt.Sprintf("node %d", m), m)
+	return n.earlierUse(latest, latest.At)
 }
 
-// showSilentNeighbour adds the last query that a supernode sent without getting a reply, if there is one.
-func (n *Tiers) showSilentNeighbour(b *trace.RuleError) {
-	for _, c := range slices.Backward(n.Past.Sent("Supernode.Query")) {
-		if silence := n.Past.Unanswered(c); silence != "" {
-			sent := peertest.Because("Node %d sent %v%s", c.From, peertest.Sent(c), silence)
-			b.Show(c.Event, "%v.", n.withCrash(sent, fmt.Sprintf("node %d", c.To), labrpc.NodeID(c.To)))
-			b.Because("If a neighbour doesn't respond, a supernode must still send the query to its other neighbours. " +
-				"It must also keep the silent neighbour, which may restart.")
-			return
+// noNewQuery explains why the search that servent m began at this time didn't start a flood.
+func (o *Overlay) noNewQuery(m labrpc.NodeID, query string, began time.Duration) *trace.RuleError {
+	if latest := o.Past.Sent("Servent.Query").From(int(m)).Last(); latest != nil && latest.At >= began {
+		if why := o.earlierUse(latest, began); why.Text != "" {
+			return Rules.Broken(Horizon, "servent %d's search for %q didn't start a new flood%v", m, query, why).
+				Because("Choose a random ID for each search, because a counter starts again after a restart.")
 		}
 	}
+	return Rules.Broken(Horizon, "servent %d didn't send a query when it searched for %q", m, query)
+}
+
+// earlierUse describes the first message with the same method and ID as search. The reason is empty unless that message
+// was sent before the given time.
+func (w *SearchWorld) earlierUse(search *trace.Call, before time.Duration) peertest.Reason {
+	var args chordapi.SearchArgs // a query has the same ID field
+	if search.Payload.Unmarshal(&args) != nil {
+		return peertest.Reason{}
+	}
+	first := w.Past.Sent(search.Method).Where(func(c *trace.Call) bool {
+		var other chordapi.SearchArgs
+		return c.At < before && c.Payload.Unmarshal(&other) == nil && other.ID == args.ID
+	}).First()
+	if first == nil {
+		return peertest.Reason{}
+	}
+	why := peertest.Because("; other nodes ignore an ID that they have seen, and node %d had already used this "+
+		"search's ID, %v, at %v", first.From, args.ID, peertest.MomentOf(first.Event))
+	return w.withCrash(why, fmt.Sprintf("node %d", search.From), labrpc.NodeID(search.From))
+}
+
+// showSilentNeighbour adds the last query with this method that got no reply, and reports whether there is one.
+func (w *SearchWorld) showSilentNeighbour(b *trace.RuleError, method string) bool {
+	for _, c := range slices.Backward(w.Past.Sent(method)) {
+		if silence := w.Past.Unanswered(c); silence != "" {
+			sent := peertest.Because("Node %d sent %v%s", c.From, peertest.Sent(c), silence)
+			b.Show(c.Event, "%v.", w.withCrash(sent, fmt.Sprintf("node %d", c.To), labrpc.NodeID(c.To)))
+			return true
+		}
+	}
+	return false
 }
 
 // surplusHit explains a hit that the search of node m must not find. It violates [NoStaleEntry] if its owner is down,
