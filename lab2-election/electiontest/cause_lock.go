@@ -31,7 +31,7 @@ func (c *holderChecker) secondHolder(e *trace.Event) *trace.RuleError {
 			b.Show(check.Expired, "process %d sent %s to process %d at %s, and that Call returned false at %s",
 				check.From, check.Method, check.To, check.Time(), check.Expired.Time())
 			return b.Because("The lock can change hands while a Call waits. When a Call returns false, free the " +
-				"lock only if the process that you called is still the holder.")
+				"lock only if it hasn't been released since you made that Call.")
 		}
 		return b.Because("Even a new coordinator must wait until the holder releases the lock or crashes, however " +
 			"long that takes. Processes must ignore GRANTs from a coordinator that has been replaced.")
