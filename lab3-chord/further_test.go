@@ -543,7 +543,9 @@ func TestFurtherNodesCrash3D(t *testing.T) {
 // Keys must stay available while their owner changes.
 //
 // In run 2, a repeated Take must not replace a newer value. In runs 3 to 12, a key's owner changes or crashes in the
-// middle of a Put or Get, which must find the new owner. In run 13, node 8's Take gets no reply, so it must keep the key.
+// middle of a Put or Get, which must find the new owner. In run 13, node 8's Take gets no reply, so it must keep the key
+// and resend it later. In run 14, only one of its two Takes is accepted, so it must keep the other key. In run 15, owners
+// crash between operations.
 func TestFurtherKeysMove3D(t *testing.T) {
 	runRing(t, trio, func(c *chordtest.Ring) {
 		// Node 12 rejects its key for a second, so Put and Get must retry.
@@ -565,6 +567,8 @@ func TestFurtherKeysMove3D(t *testing.T) {
 	expectNewOwnerIsFound(t)
 	expectRepairIsAwaited(t)
 	expectUnansweredTakeKeepsKeys(t)
+	expectOnlyTakenKeysAreDeleted(t)
+	expectCrashedOwnersAreReplaced(t)
 }
 
 // Node 8 restarts and joins while the others still point to it. Its successor reports node 8 as its predecessor in the
@@ -572,6 +576,8 @@ func TestFurtherKeysMove3D(t *testing.T) {
 //
 // In the third run, node 8's keys and node 6's Notify overtake the reply to its own Notify. If it accepts node 6 as its
 // predecessor, it must keep that node.
+//
+// In the last two runs, node 6 joins right after its predecessor has crashed, and must still start its rounds.
 func TestFurtherJoinDuringChurn3D(t *testing.T) {
 	ring := chordtest.RingSetup{Machines: 16, Members: on(4, 8, 12), Numbered: true, Bits: 4}
 	for _, forgotten := range []bool{false, true} {
@@ -602,6 +608,9 @@ func TestFurtherJoinDuringChurn3D(t *testing.T) {
 			c.ExpectPredecessor(chordtest.NotifyMovesForward, 8, 6)
 		}
 	})
+	for _, forgotten := range []bool{false, true} {
+		expectJoinAfterACrash(t, forgotten, 0)
+	}
 }
 
 // Two neighbours leave at the same time. No key may be lost.

@@ -151,7 +151,7 @@ func (u *interruptedUse) failf(format string, args ...any) {
 }
 
 // expectUnansweredTakeKeepsKeys lets node 6 notify node 8 and crash before its key arrives. Node 8 has the only copy,
-// and must serve it again once it has noticed the crash.
+// and must serve it again once it has noticed the crash. When node 5 notifies it, the key must move there.
 func expectUnansweredTakeKeepsKeys(t *testing.T) {
 	runRing(t, trio, func(c *chordtest.Ring) {
 		key := c.KeysFor(5)[0]
@@ -165,6 +165,33 @@ func expectUnansweredTakeKeepsKeys(t *testing.T) {
 		c.Node(8).CheckPredecessor()
 		c.Play(4).SayNotify(8, false)
 		c.Get(8, key)
+
+		c.Play(5).SayNotify(8, false)
+		c.WaitFor(chordtest.EachKeyAtItsOwner, "a Take from node 8 to its new predecessor, node 5, after an earlier "+
+			"Take had got no reply,", 20*time.Second, func() bool { return c.Play(5).Got("Take") > 0 })
+	})
+}
+
+// expectOnlyTakenKeysAreDeleted lets node 6 notify node 8 while a Take to node 5 is under way. Node 5 accepts its Take,
+// but node 6 rejects its key, so node 8 still has the only copy.
+func expectOnlyTakenKeysAreDeleted(t *testing.T) {
+	runRing(t, trio, func(c *chordtest.Ring) {
+		keys := c.KeysFor(5, 6)
+		c.Put(8, keys[0], "moves")
+		c.Put(8, keys[1], "kept")
+		c.Play(6).OwnsNothingFor(time.Hour)
+		c.Net().SetLinks(labrpc.Link{Delay: labrpc.Fixed(10 * ms)})
+		c.While(func() { c.Play(5).SayNotify(8, true) }, func() {
+			c.Sleep(5 * ms)
+			c.Play(6).SayNotify(8, true)
+		})
+		c.Sleep(time.Second)
+		if !slices.Contains(c.Node(8).State().Keys, keys[1]) {
+			c.Fail(chordtest.Rules.Broken(chordtest.EachKeyAtItsOwner,
+				"node 8 deleted the key %q, although its new owner, node 6, hadn't accepted it", keys[1]).
+				Because("Your predecessor can change while you wait for the reply to a Take. Delete a key only if it " +
+					"was in a Take that has been accepted."))
+		}
 	})
 }
 
@@ -186,6 +213,27 @@ func expectJoinWithSilentPredecessor(t *testing.T) {
 					"already handed over the keys."))
 		}
 		c.ExpectHeld(chordtest.EachKeyAtItsOwner, 6, key)
+	})
+}
+
+// expectJoinWithSilentSuccessor crashes node 8 while node 6's Notify is on the way there, and repairs the ring. Join may
+// return nil only if another node has sent node 6 its keys.
+func expectJoinWithSilentSuccessor(t *testing.T) {
+	circle := chordtest.RingSetup{Machines: 13, Members: on(1, 4, 8, 12), Numbered: true, Bits: 4}
+	runRing(t, circle, func(c *chordtest.Ring) {
+		var err error
+		interruptRequest(c, chordtest.JoinSucceeds, "Join on node 6", "Chord.Notify", func() {
+			err = c.Node(6).Join(1)
+		}, func() {
+			c.Crash(8)
+			c.Node(12).CheckPredecessor()
+			c.Node(4).Stabilise()
+		})
+		if err == nil && len(c.Past.Sent("Chord.Take").To(6)) == 0 {
+			c.Fail(chordtest.Rules.Broken(chordtest.JoinSucceeds, "Join on node 6 returned nil, but its successor, "+
+				"node 8, crashed at %v without receiving its Notify, and no other node sent it a Take", c.Past.Crash(8)).
+				Because("If the successor crashes before its Take, start over or return an error."))
+		}
 	})
 }
 
@@ -211,6 +259,25 @@ func expectUnansweredLeavingKeepsKeys(t *testing.T) {
 				c.Past.Crash(12), key).
 				Because("If the successor doesn't respond to Chord.Leaving, update your successor list and retry."))
 		}
+	})
+}
+
+// expectLastNodeKeepsKeys crashes the only other node while node 8's Leaving is on the way there.
+func expectLastNodeKeepsKeys(t *testing.T) {
+	circle := chordtest.RingSetup{Machines: 13, Members: on(8, 12), Numbered: true, Bits: 4}
+	runRing(t, circle, func(c *chordtest.Ring) {
+		key := c.KeysFor(7)[0]
+		c.Put(8, key, "kept")
+		var err error
+		const name = "Leave on node 8, which was alone after node 12 crashed,"
+		interruptRequest(c, chordtest.LeaverHandsOver, name, "Chord.Leaving",
+			func() { err = c.Node(8).Leave() },
+			func() { c.Crash(12) })
+		if err == nil {
+			c.Fail(chordtest.Rules.Broken(chordtest.LeaverHandsOver, "%s returned nil, so the key %q is lost", name, key).
+				Because("Leave must return an error if you are alone, even if you find that out during a retry."))
+		}
+		c.ExpectHeld(chordtest.LeaverHandsOver, 8, key)
 	})
 }
 

@@ -27,13 +27,20 @@ func (c *Ring) operate(p labrpc.NodeID, _ string, call func(node chordapi.DHT) e
 }
 
 // insist repeats an operation that may fail while the ring changes, with the time of a
-// round in between. On a fixed ring it tries only once.
-func (c *Ring) insist(act func() error) (err error) {
-	for deadline := c.Now() + roundLimit; ; c.Sleep(c.options.Stabilise) {
-		if err = act(); err == nil || c.options.Stabilise == 0 || c.Now() >= deadline {
-			return err
-		}
+// round in between. On a fixed ring it tries only once. The error includes that of
+// the first call, which may have caused the later ones.
+func (c *Ring) insist(act func() error) error {
+	deadline := c.Now() + roundLimit
+	first := act()
+	err := first
+	for err != nil && c.options.Stabilise != 0 && c.Now() < deadline {
+		c.Sleep(c.options.Stabilise)
+		err = act()
 	}
+	if err != nil && err.Error() != first.Error() {
+		return fmt.Errorf("%w (the test retried, and the last error was: %w)", first, err)
+	}
+	return err
 }
 
 // ExpectJoinRefused fails the test with rule unless Join returns an error.

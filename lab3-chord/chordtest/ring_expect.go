@@ -22,7 +22,7 @@ func (c *Ring) ExpectSuccessors(rule string, p labrpc.NodeID, successors ...labr
 		want = append(want, c.Contact(s))
 	}
 	if got := c.stateOf(p).Successors; !slices.Equal(got, want) {
-		b := Rules.Broken(rule, "node %d's successors are %s; expected %s", p, machines(got), machines(want))
+		b := otherSuccessors(rule, p, got, want)
 		c.addNews(b, p)
 		c.Fail(b)
 	}
