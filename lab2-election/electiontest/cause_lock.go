@@ -211,7 +211,11 @@ func (r *record) lastUse() string {
 	case end == nil:
 		return text
 	case end.Kind == trace.Crash:
-		return text + " until it crashed at " + end.Time()
+		text += " until it crashed at " + end.Time()
+		if restart := r.restart(end.Node); restart != nil {
+			text += "; it restarted at " + restart.Time()
+		}
+		return text
 	}
 	return text + " until it released it at " + end.Time()
 }
