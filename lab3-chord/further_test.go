@@ -577,6 +577,8 @@ func TestFurtherKeysMove3D(t *testing.T) {
 // In the third run, node 8's keys and node 6's Notify overtake the reply to its own Notify. If it accepts node 6 as its
 // predecessor, it must keep that node.
 //
+// In the fourth run, node 12 rejects node 8 at first, so Join must start over or return an error.
+//
 // In the last two runs, node 6 joins right after its predecessor has crashed, and must still start its rounds.
 func TestFurtherJoinDuringChurn3D(t *testing.T) {
 	ring := chordtest.RingSetup{Machines: 16, Members: on(4, 8, 12), Numbered: true, Bits: 4}
@@ -608,6 +610,7 @@ func TestFurtherJoinDuringChurn3D(t *testing.T) {
 			c.ExpectPredecessor(chordtest.NotifyMovesForward, 8, 6)
 		}
 	})
+	expectJoinAfterARejection(t)
 	for _, forgotten := range []bool{false, true} {
 		expectJoinAfterACrash(t, forgotten, 0)
 	}

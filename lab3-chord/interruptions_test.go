@@ -166,9 +166,16 @@ func expectUnansweredTakeKeepsKeys(t *testing.T) {
 		c.Play(4).SayNotify(8, false)
 		c.Get(8, key)
 
-		c.Play(5).SayNotify(8, false)
-		c.WaitFor(chordtest.EachKeyAtItsOwner, "a Take from node 8 to its new predecessor, node 5, after an earlier "+
-			"Take had got no reply,", 20*time.Second, func() bool { return c.Play(5).Got("Take") > 0 })
+		// Node 8 may still be busy with the old Take, so node 5 keeps notifying it, as its rounds would.
+		for range 20 {
+			c.Play(5).SayNotify(8, false)
+			c.Sleep(time.Second)
+			if c.Play(5).Got("Take") > 0 {
+				return
+			}
+		}
+		c.Failf(chordtest.EachKeyAtItsOwner, "node 8 got no reply to its Take for node 6, and didn't send the key %q "+
+			"to its next predecessor, node 5, although that node notified it 20 times", key)
 	})
 }
 

@@ -61,6 +61,29 @@ func expectCrashedOwnersAreReplaced(t *testing.T) {
 	})
 }
 
+// expectJoinAfterARejection lets node 8 join while its successor, node 12, rejects it. When node 12 finally accepts, it
+// reports node 6 as its predecessor.
+func expectJoinAfterARejection(t *testing.T) {
+	circle := chordtest.RingSetup{Machines: 16, Members: on(4, 12), Numbered: true, Bits: 4, Played: on(4, 6, 12)}
+	runRing(t, circle, func(c *chordtest.Ring) {
+		c.Play(12).OwnsNothingFor(300 * ms)
+		c.While(func() {
+			for c.Node(8).Join(4) != nil {
+				c.Sleep(100 * ms)
+			}
+		}, func() {
+			c.Play(12).WaitFor(chordtest.JoinSucceeds, "Notify")
+			c.Play(12).IsBetween(6, 4)
+			c.Sleep(300 * ms)
+			refused := c.Play(12).Got("Notify")
+			c.WaitFor(chordtest.JoinSucceeds, "another Notify from node 8 to node 12, which refused it for 0.3s,",
+				time.Minute, func() bool { return c.Play(12).Got("Notify") > refused })
+			c.Play(12).SayTake(8)
+		})
+		c.ExpectPredecessor(chordtest.Neighbours, 8, 6)
+	})
+}
+
 // expectJoinAfterACrash lets node 6 join right after its predecessor has crashed. If forgotten is set, its successor has
 // already noticed the crash. Either way, node 6 must get its key and start its rounds.
 func expectJoinAfterACrash(t *testing.T, forgotten bool, tolerate chordtest.Slips) {
