@@ -1,6 +1,7 @@
 package electiontest
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -56,26 +57,33 @@ func (c *holderChecker) secondHolder(e *trace.Event) *trace.RuleError {
 	return b
 }
 
-// outdatedCheck returns the previous holder's release of the lock, and a call to that process that was under way at the
-// time and then failed. The call is nil unless its sender was also the last to contact both the holder and the process
-// that got the lock at event e.
+// outdatedCheck returns an earlier holder's release of the lock, and a call to that process that was under way at the
+// time and failed after the latest release. The call is nil unless its sender was also the last to contact both the
+// holder and the process that got the lock at event e.
 func (c *holderChecker) outdatedCheck(all trace.Calls, e *trace.Event) (release *trace.Event, check *trace.Call) {
-	for _, earlier := range c.record.Since(0) {
-		if isLock(earlier) && earlier.Value == lockFree {
-			release = earlier
-		}
-	}
-	if release == nil {
-		return nil, nil
-	}
 	hasGranted := func(p int, got *trace.Event) bool {
 		grant := all.LedTo(got, 1).First()
 		return grant != nil && (grant.From == p || grant.To == p)
 	}
-	return release, all.To(release.Node).Where(func(m *trace.Call) bool {
-		failedSince := m.ID < c.holder.ID && m.Expired != nil && m.Expired.ID > release.ID
-		return failedSince && hasGranted(m.From, c.holder) && hasGranted(m.From, e)
-	}).First()
+	var latestRelease *trace.Event
+	nextHolder := c.holder
+	for _, earlier := range slices.Backward(c.record.Since(0)) {
+		switch {
+		case !isLock(earlier):
+		case earlier.Value == lockHeld && earlier.ID < nextHolder.ID:
+			nextHolder = earlier
+		case earlier.Value == lockFree:
+			latestRelease = cmp.Or(latestRelease, earlier)
+			check = all.To(earlier.Node).Where(func(m *trace.Call) bool {
+				failedSince := m.ID < nextHolder.ID && m.Expired != nil && m.Expired.ID > latestRelease.ID
+				return failedSince && hasGranted(m.From, c.holder) && hasGranted(m.From, e)
+			}).First()
+			if check != nil {
+				return earlier, check
+			}
+		}
+	}
+	return nil, nil
 }
 
 // earlyRelease returns the RELEASE that freed the lock, if it had the number of the request for which a process got the
