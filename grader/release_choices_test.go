@@ -25,38 +25,35 @@ import (
 	"distlabs/labrpc/course"
 )
 
+// The quick test checks the first drawn choices, and the costly one continues from there.
+const quickDraws, allDraws = 15, 150
+
 // Every choice of labs, parts and bonus parts gives a release whose texts are true. The test tries each part alone,
 // and drawn choices. It compiles nothing.
 func TestEveryChoiceOfPartsGivesATrueRelease(t *testing.T) {
 	trialtest.Slow(t)
-	checkChoices(t, 15)
-}
-
-func TestCostlyManyChoicesOfParts(t *testing.T) {
-	trialtest.Costly(t)
-	checkChoices(t, 150)
-}
-
-// checkChoices checks the releases of each single part, and of a number of drawn choices.
-func checkChoices(t *testing.T, drawn int) {
 	source := ourCourse(t)
-	maps.DeleteFunc(source.Tree, func(name string, _ []byte) bool { // the framework only costs time here
-		top, _, _ := strings.Cut(name, "/")
-		return top != "handouts" && top != "Makefile" && !course.IsLab(top)
-	})
 	var files []string
 	for _, lab := range source.Labs {
 		for _, part := range lab.Parts {
 			files = append(files, fmt.Sprintf("labs: {%s: {parts: [%s]}}", lab.Dir, part.Name))
 		}
 	}
-	r := rand.New(rand.NewPCG(85, 1))
-	for range drawn {
-		files = append(files, drawSettings(r, source.Labs))
-	}
-	if testing.Short() {
-		files = files[len(files)-3:] // three drawn choices
-	}
+	checkChoices(t, source, append(files, drawChoices(source.Labs, quickDraws)...))
+}
+
+func TestCostlyManyChoicesOfParts(t *testing.T) {
+	trialtest.Costly(t)
+	source := ourCourse(t)
+	checkChoices(t, source, drawChoices(source.Labs, allDraws)[quickDraws:])
+}
+
+// checkChoices checks a release for each of the given texts of course.yaml.
+func checkChoices(t *testing.T, source *release.Course, files []string) {
+	maps.DeleteFunc(source.Tree, func(name string, _ []byte) bool { // the framework only costs time here
+		top, _, _ := strings.Cut(name, "/")
+		return top != "handouts" && top != "Makefile" && !course.IsLab(top)
+	})
 	graded := gradedRules(t, source)
 	for i, file := range files {
 		t.Run(fmt.Sprint(i), func(t *testing.T) {
@@ -77,6 +74,15 @@ func checkChoices(t *testing.T, drawn int) {
 			}
 		})
 	}
+}
+
+// drawChoices returns the first n texts of course.yaml from a fixed random sequence.
+func drawChoices(table []marks.Lab, n int) (files []string) {
+	r := rand.New(rand.NewPCG(85, 1))
+	for range n {
+		files = append(files, drawSettings(r, table))
+	}
+	return files
 }
 
 // drawSettings returns a course.yaml with some labs and parts, other points, bonus parts, and dropped tests.
