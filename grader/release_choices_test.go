@@ -25,8 +25,8 @@ import (
 	"distlabs/labrpc/course"
 )
 
-// The quick test checks the first drawn choices, and the costly one continues from there.
-const quickDraws, allDraws = 15, 150
+// The ordinary test checks the first drawn choices, and the costly one checks the rest.
+const ordinaryDraws, allDraws = 15, 150
 
 // Every choice of labs, parts and bonus parts gives a release whose texts are true. The test tries each part alone,
 // and drawn choices. It compiles nothing.
@@ -39,13 +39,13 @@ func TestEveryChoiceOfPartsGivesATrueRelease(t *testing.T) {
 			files = append(files, fmt.Sprintf("labs: {%s: {parts: [%s]}}", lab.Dir, part.Name))
 		}
 	}
-	checkChoices(t, source, append(files, drawChoices(source.Labs, quickDraws)...))
+	checkChoices(t, source, append(files, drawChoices(source.Labs, ordinaryDraws)...))
 }
 
 func TestCostlyManyChoicesOfParts(t *testing.T) {
 	trialtest.Costly(t)
 	source := ourCourse(t)
-	checkChoices(t, source, drawChoices(source.Labs, allDraws)[quickDraws:])
+	checkChoices(t, source, drawChoices(source.Labs, allDraws)[ordinaryDraws:])
 }
 
 // checkChoices checks a release for each of the given texts of course.yaml.
