@@ -157,6 +157,9 @@ func TestTheStaffChooseBetweenCopies(t *testing.T) {
 
 	o.write("export/AdaQuill-draft/greet.go", "package toy // draft", semesterBegin)
 	o.gradeClass(fmt.Sprintf(typedRoster, "ada (1)", "", ""), "2020-12-20")
+	require.Equal(t, []int{held, 10, 0}, o.finalColumn(), "the staff haven't seen the draft")
+
+	o.confirm("ada")
 	require.Equal(t, []int{8, 10, 0}, o.finalColumn(), "the other copies have no rows")
 }
 
@@ -176,14 +179,17 @@ func TestAWrongSuggestionCausesNoZero(t *testing.T) {
 }
 
 func TestNoneDoesNotHideALaterSubmission(t *testing.T) {
-	for cell, want := range map[string]int{"": held, "none": 0} {
+	for _, cell := range []string{"", "none"} {
 		o := newOffice(t, "ada/greet.go", "final/greet.go")
 		o.uncertain = true
 		o.gradeClass(fmt.Sprintf(typedRoster, "", "", "none"), "2020-12-20")
 		o.write("export/cleo_lab0/greet.go", "package toy // late", semesterBegin)
 		o.gradeClass(fmt.Sprintf(typedRoster, "", "", cell), "2020-12-20")
-		require.Equal(t, want, o.finalColumn()[2])
-		require.Equal(t, want == 0, strings.Contains(o.warnings, "cleo_lab0"))
+		require.Equal(t, held, o.finalColumn()[2])
+
+		o.confirm("cleo")
+		o.gradeClass(fmt.Sprintf(typedRoster, "", "", cell), "2020-12-20")
+		require.Equal(t, 0, o.finalColumn()[2])
 	}
 }
 
@@ -192,11 +198,11 @@ func TestAnOlderReportKeepsItsFinalGrades(t *testing.T) {
 	o := newOffice(t, "ada/greet.go", "final/greet.go", "wizard/greet.go")
 	o.gradeClass(fmt.Sprintf(typedRoster, "", "", "none"), "2020-12-20")
 	file := filepath.Join(o.out, record.File)
-	older := strings.NewReplacer(`"schema": 2`, `"schema": 1`, `"none"`, `"a typo"`).Replace(trialtest.ReadText(t, file))
+	older := strings.NewReplacer(`"schema": 3`, `"schema": 1`, `"none"`, `"a typo"`).Replace(trialtest.ReadText(t, file))
 	require.NoError(t, os.WriteFile(file, []byte(older), 0o644))
 	o.deduct("ada")
 	require.Equal(t, []int{8, 10, 0}, o.finalColumn()[:3])
-	require.Contains(t, trialtest.ReadText(t, file), `"schema": 2`)
+	require.Contains(t, trialtest.ReadText(t, file), `"schema": 3`)
 
 	o.gradeClass(fmt.Sprintf(typedRoster, "", "", "a typo"), "2020-12-20")
 	require.Equal(t, []int{8, 10, held}, o.finalColumn()[:3])

@@ -10,28 +10,119 @@ import (
 	"time"
 
 	"distlabs/grader/handin"
+	"distlabs/grader/internal/matching"
 	"distlabs/grader/internal/record"
 	"distlabs/grader/people"
 	"distlabs/grader/say"
 )
 
-// A repository keeps its name all term, so the staff only have to match it to a student once. A student's match comes
-// from the roster's hand_in cell, then from this report (see keepMatches), and then from the neighbouring reports.
+// A student's match comes from the roster's hand_in cell, then from this report, and then from the neighbouring reports.
+// A repository keeps its name all term, so the staff only have to match it to a student once.
 
-// inheritMatches fills empty hand_in cells with the repositories that neighbouring reports matched to these students.
-// It returns notes for the staff.
-func (c *Class) inheritMatches(all []people.Team) (notes []string) {
+// storedDecisions returns what the reports know about each row's hand_in cell, and sentences about the typed cells that
+// have no effect.
+func (c *Class) storedDecisions(all []people.Team) (decisions []matching.Decision, unused []string) {
 	rows := c.Roster.List().Rows
-	if c.Out == "" || c.Regrades != "" || len(rows) == 0 || !slices.ContainsFunc(c.HandIns, c.isRepository) {
-		return nil
+	decisions = make([]matching.Decision, len(rows))
+	if len(rows) == 0 {
+		return decisions, nil
 	}
+	typed := typedMatches{index: people.NewIndex(all), assigned: people.Assign(rows, all)}
+	if c.KeepMatches {
+		typed.candidates = people.Resembling(rows, all, typed.assigned)
+	}
+	byCell := make(map[string]*record.Student) // for a new partner, or a roster in a new format
+	for _, s := range c.earlier.Students {
+		if s.HandIn != "" && s.Submission != "" {
+			byCell[s.HandIn] = s
+		}
+	}
+	students := c.earlier.Join(rows)
+	for i, s := range students {
+		row, d := rows[i], &decisions[i]
+		if s != nil {
+			d.Cell = c.storedCell(s, i, typed)
+		}
+		if d.Cell != "" && row.HandIn != "" && d.Cell != row.HandIn {
+			unused = append(unused, fmt.Sprintf("%s, line %d: the hand_in cell for %s, because it was changed after "+
+				"grading; to use it, pass the file with -roster", c.Options.Roster, row.Line, row))
+		}
+		was := cmp.Or(s, byCell[row.HandIn], new(record.Student))
+		switch {
+		case c.earlier.Lab == "":
+			d.Origin = matching.First
+		case d.Cell == "" && row.HandIn != was.HandIn:
+			d.Origin = matching.Entered
+		case was.Covered == nil:
+			d.Origin = matching.Undated
+		default:
+			d.Origin = matching.Stored
+		}
+		d.Covered = was.Covered
+		for _, u := range was.Uncovered {
+			d.Uncovered = append(d.Uncovered, u.Name)
+		}
+	}
+	c.inheritMatches(decisions, students, typed)
+	return decisions, unused
+}
+
+// A typedMatches holds what the roster matches without the reports' help.
+type typedMatches struct {
+	index      *people.Index
+	assigned   [][]int
+	candidates map[int][]people.Member // only in a regrade
+}
+
+// storedCell returns the cell that keeps the earlier grading's match for row i, or "" if the row needs none. That match
+// applies if the row's own cell is empty, or if the staff haven't named the roster again.
+func (c *Class) storedCell(s *record.Student, i int, typed typedMatches) string {
+	row, assigned := c.Roster.List().Rows[i], typed.assigned[i]
+	exists := func(cell string) bool { return cell != "" && len(typed.index.Find(people.Row{HandIn: cell})) > 0 }
+	if s.Submission == "" {
+		// The cell was "none" or named a missing submission. It must not hide the student's own submission.
+		isUsable := people.Row{HandIn: s.HandIn}.HasNone() || !c.KeepMatches && exists(s.HandIn)
+		if row.HandIn == "" && len(assigned) != 1 && isUsable {
+			return s.HandIn
+		}
+		return ""
+	}
+	number := moodleNumber.FindString(s.Submission)
+	recorded := slices.IndexFunc(c.HandIns, func(h handin.HandIn) bool {
+		return h.ID == s.Submission || number != "" && strings.HasSuffix(h.ID, number)
+	})
+	isRecorded := func(found []int) bool { return slices.Contains(found, recorded) }
+	isByStaff := s.HandIn != "" && !strings.HasPrefix(number, "_"+row.Moodle+"_")
+	isRenamed := len(assigned) == 0 && row.HandIn == "" && !isByStaff && !slices.ContainsFunc(typed.assigned, isRecorded)
+	isRestored := s.HandIn != row.HandIn && (c.KeepMatches || row.HandIn == "")
+	isContested := len(typed.candidates[i]) > 0 // a regrade keeps the match all the same
+	if !isRenamed && !isRestored && !isContested {
+		return ""
+	}
+	// Reports of earlier versions lack the cell, and may not show which one of several submissions it named.
+	isSame := row.HandIn != "" && slices.Equal(assigned, []int{recorded})
+	cell := s.HandIn
+	if (cell == "" || isRenamed) && recorded >= 0 {
+		cell = c.HandIns[recorded].Student
+	}
+	if isSame || s.Alike != nil || !exists(cell) {
+		return ""
+	}
+	return cell
+}
+
+// inheritMatches gives the rows without a cell the repositories that neighbouring reports matched to their students.
+// students holds the student of each row in this report, or nil. It sets c.matchNotes.
+func (c *Class) inheritMatches(decisions []matching.Decision, students []*record.Student, typed typedMatches) {
+	if c.Out == "" || c.Regrades != "" || !slices.ContainsFunc(c.HandIns, c.isRepository) {
+		return
+	}
+	rows := c.Roster.List().Rows
 	hasMatch := func(s *record.Student) bool { return s != nil && (s.Submission != "" || s.HandIn != "") }
 	settled := make([]bool, len(rows))
-	for i, s := range c.earlier.Join(rows) {
+	for i, s := range students {
 		settled[i] = rows[i].HandIn != "" || hasMatch(s)
 	}
-	assigned := people.Assign(rows, all)
-	index := people.NewIndex(all)
 	for _, n := range c.neighbours() {
 		inherited := 0
 		for i, s := range n.record.Join(rows) {
@@ -40,23 +131,26 @@ func (c *Class) inheritMatches(all []people.Team) (notes []string) {
 			}
 			cell := people.Row{HandIn: s.HandIn}
 			if s.HandIn == "" || cell.HasNone() {
-				settled[i] = cell.HasNone() || len(assigned[i]) > 0
+				settled[i] = cell.HasNone() || len(typed.assigned[i]) > 0
 				continue
 			}
 			settled[i] = true
 			// A student who has left a pair may have a new repository under their own name.
-			hasNewRepository := slices.ContainsFunc(assigned[i], func(h int) bool { return h >= 0 && !n.has(c.HandIns[h]) })
-			if found := index.Find(cell); len(found) == 1 && c.isRepository(c.HandIns[found[0]]) && !hasNewRepository {
-				rows[i].HandIn = s.HandIn
+			hasNewRepository := slices.ContainsFunc(typed.assigned[i], func(h int) bool { return h >= 0 && !n.has(c.HandIns[h]) })
+			if found := typed.index.Find(cell); len(found) == 1 && c.isRepository(c.HandIns[found[0]]) && !hasNewRepository {
+				saw := func(u *matching.Upload) bool {
+					isOpen := slices.ContainsFunc(s.Uncovered, func(open record.Upload) bool { return open.Name == u.Name() })
+					return c.isRepository(c.uploaded[u]) && n.has(c.uploaded[u]) && !isOpen
+				}
+				decisions[i] = matching.Decision{Origin: matching.Inherited, Cell: s.HandIn, Saw: saw}
 				inherited++
 			}
 		}
 		if inherited > 0 {
-			notes = append(notes, fmt.Sprintf("matched %d %s to the same repository as in %s. If a pair has changed, "+
-				"update the roster's hand_in column", inherited, say.Plural(inherited, "student"), n.Out))
+			c.matchNotes = append(c.matchNotes, fmt.Sprintf("matched %d %s to the same repository as in %s. If a pair has "+
+				"changed, update the roster's hand_in column", inherited, say.Plural(inherited, "student"), n.Out))
 		}
 	}
-	return notes
 }
 
 // A neighbour is a finished report in, next to or directly above the folder of this grading's report.
@@ -104,10 +198,11 @@ func (c *Class) neighbours() []neighbour {
 	return append(same, others...)
 }
 
-// has reports whether the neighbour graded a submission.
+// has reports whether the neighbour listed a submission.
 func (n neighbour) has(h handin.HandIn) bool {
-	_, found := n.record.Submissions[h.ID]
-	return found
+	_, isGraded := n.record.Submissions[h.ID]
+	_, isListed := n.record.Versions[record.VersionKey(h.Student)]
+	return isGraded || isListed
 }
 
 // deadline returns the earliest deadline in the report, or zero if there is none.

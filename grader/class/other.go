@@ -13,6 +13,7 @@ import (
 	"distlabs/grader/internal/fileop"
 	"distlabs/grader/internal/journal"
 	"distlabs/grader/internal/layout"
+	"distlabs/grader/internal/matching"
 	"distlabs/grader/internal/record"
 	"distlabs/grader/marks"
 	"distlabs/grader/report"
@@ -33,7 +34,7 @@ func (c *Class) asideFolder() string {
 	}
 	switch {
 	case c.succession == newTerm:
-	case isOther(kept, grades, c.Lab, c.HandIns):
+	case isOther(kept, grades, c.Lab, slices.Concat(c.HandIns, c.discarded)):
 		c.Continues = c.isPartOf(kept, grades)
 	case c.succession == possiblyNewTerm:
 		c.Continues = true
@@ -87,11 +88,12 @@ func (c *Class) isPartOf(kept *Kept, grades []*marks.Grade) bool {
 	if isOtherLab(kept, grades, c.Lab) || len(c.Roster.List().Rows) == 0 {
 		return false
 	}
-	places, left := c.Roster.Places(decision.TeamsOf(grades))
+	m := matching.New(c.Roster.List().Rows, c.decisions, decision.TeamsOf(grades))
+	left := m.Unmatched()
 	for _, s := range c.earlier.Join(c.Roster.List().Rows) { // their names may have changed
 		left = slices.DeleteFunc(left, func(i int) bool { return s != nil && s.Submission == record.Key(grades[i]) })
 	}
-	return 2*len(left) < len(grades) && !isOtherAssignment(places)
+	return 2*len(left) < len(grades) && !m.IsOtherAssignment()
 }
 
 // isOther reports whether a new grading would lose results of a report. A class stays the same if some

@@ -12,6 +12,7 @@ import (
 
 	"distlabs/grader/decision"
 	"distlabs/grader/handin"
+	"distlabs/grader/internal/matching"
 	"distlabs/grader/marks"
 	"distlabs/grader/people"
 	"distlabs/grader/say"
@@ -21,7 +22,7 @@ import (
 type Preview struct {
 	lab       *marks.Lab
 	handIns   []handin.HandIn
-	places    []decision.Place  // one for each row of the roster
+	places    []*matching.Place // one for each row of the roster
 	others    []int             // indexes in handIns of students who are not on the roster
 	LeftOut   []string          // files that are not graded, with the reason
 	uncertain []string          // cases that the staff must decide
@@ -39,8 +40,8 @@ type Preview struct {
 	hasUnreadClones bool // a dry run had no sandbox for git
 }
 
-// newPreview assigns the submissions to the students on the roster.
-func newPreview(lab *marks.Lab, handIns []handin.HandIn, roster *decision.Roster,
+// newPreview returns the preview of a matching. handIns holds its uploads after they were read.
+func newPreview(lab *marks.Lab, handIns []handin.HandIn, roster *decision.Roster, m *matching.Matching,
 	dates *handin.Dates, leftOut []string, deadlines *handin.Deadlines) (*Preview, error) {
 	zone, err := dates.In()
 	if err != nil {
@@ -55,12 +56,11 @@ func newPreview(lab *marks.Lab, handIns []handin.HandIn, roster *decision.Roster
 		skipped:   roster.Skipped(),
 		zone:      zone,
 	}
-	all := handin.Teams(handIns)
-	p.Unfit = roster.Unfit(all)
-	p.places, p.others = roster.Places(all)
-	others, _ := roster.Repeated(all, p.places)
+	p.Unfit = m.Unfit(roster.List().Headings)
+	p.places, p.others = m.Places, m.Unmatched()
+	others, _ := m.Repeated()
 	for _, place := range slices.Concat(p.places, others) {
-		if place.Suggested != "" {
+		if place.HasOpenChoice() && place.Suggested != nil {
 			p.suggested++
 		} else if place.Unclear != "" {
 			p.uncertain = append(p.uncertain, fmt.Sprintf("%s gets no points yet: %s", place.Student, place.Unclear))
@@ -72,18 +72,18 @@ func newPreview(lab *marks.Lab, handIns []handin.HandIn, roster *decision.Roster
 	for _, i := range p.others {
 		unmatched = append(unmatched, handIns[i])
 	}
-	p.warnings = slices.Concat(p.aboutMoodle(), p.aboutGroups(), handin.Attempts(unmatched), p.aboutRows(roster.List()))
+	p.warnings = slices.Concat(p.aboutMoodle(m), p.aboutGroups(), handin.Attempts(unmatched), p.aboutRows(roster.List()))
 	return p, nil
 }
 
 // aboutRows returns warnings about what the roster shows besides its students.
 func (p *Preview) aboutRows(roster *people.List) (warnings []string) {
-	for i, row := range roster.Rows {
-		switch place := p.places[i]; {
-		case place.Of >= 0 && row.IsDraft():
+	for _, place := range p.places {
+		switch row := place.Row; {
+		case place.Match != nil && row.IsDraft():
 			warnings = append(warnings, fmt.Sprintf("%s left their files as a draft in Moodle and never submitted "+
 				"them. The draft is graded as a submission", say.Plain(place.Student)))
-		case place.Of < 0 && place.Unclear == "" && row.HandIn != "" && !row.HasNone():
+		case place.Match == nil && place.Unclear == "" && row.HandIn != "" && !row.HasNone():
 			warnings = append(warnings, say.Plain(fmt.Sprintf("line %d of the roster names the submission %q for %s, "+
 				"but there is no such submission", row.Line, row.HandIn, place.Student)))
 		}
@@ -121,7 +121,7 @@ func (p *Preview) aboutGroups() []string {
 }
 
 // aboutMoodle returns warnings if the roster is not sufficient for an export of Moodle.
-func (p *Preview) aboutMoodle() (warnings []string) {
+func (p *Preview) aboutMoodle(m *matching.Matching) (warnings []string) {
 	if slices.ContainsFunc(p.others, func(i int) bool { return p.handIns[i].Groups }) {
 		warnings = append(warnings, "these are group submissions, but Moodle's export does not list the members. Use "+
 			"a roster with a hand_in column, or use Moodle's grading worksheet as the roster")
@@ -130,7 +130,7 @@ func (p *Preview) aboutMoodle() (warnings []string) {
 		if !slices.ContainsFunc(h.People, func(p people.Person) bool { return p.MoodleGroup == "0" }) {
 			continue
 		}
-		ofOthers := func(place decision.Place) bool { return place.Of != i }
+		ofOthers := func(place *matching.Place) bool { return place.Match != m.Uploads[i] }
 		members := len(slices.DeleteFunc(slices.Clone(p.places), ofOthers))
 		if members > 1 {
 			warnings = append(warnings, fmt.Sprintf("%d students without a group share the submission of %s, because "+
@@ -139,26 +139,11 @@ func (p *Preview) aboutMoodle() (warnings []string) {
 				members, say.Plain(h.Student)))
 		}
 	}
-	if isOtherAssignment(p.places) {
+	if m.IsOtherAssignment() {
 		warnings = append(warnings, "the roster's participant numbers are from a different assignment, so Moodle "+
 			"will ignore moodle.csv. Use this assignment's grading worksheet as the roster")
 	}
 	return warnings
-}
-
-// isOtherAssignment reports whether a roster contains the participant numbers of another Moodle assignment.
-func isOtherAssignment(places []decision.Place) bool {
-	same, other := 0, 0
-	for _, place := range places {
-		switch place.Person.MoodleFolder {
-		case "":
-		case place.Person.Moodle:
-			same++
-		default:
-			other++
-		}
-	}
-	return other > 0 && same == 0
 }
 
 // Write prints a line for each student, then the summary.
@@ -185,14 +170,15 @@ func (p *Preview) Write(w io.Writer) error {
 	}
 	absent := len(p.handIns)
 	for _, place := range p.places {
-		of := place.Of
-		if of < 0 {
-			of = absent
+		of := absent
+		if place.Match != nil {
+			of = place.Match.Index
+		} else {
 			absent++
 		}
 		where := "none"
-		if place.Suggested != "" {
-			where = "suggested: " + place.Suggested
+		if place.Suggested != nil {
+			where = "suggested: " + place.Suggested.Name()
 		} else if place.Unclear != "" {
 			where = "uncertain"
 		}
@@ -313,7 +299,7 @@ func (p *Preview) Summary(w io.Writer) error {
 		if place.Similar != "" {
 			similar = append(similar, fmt.Sprintf("%s = %s", place.Student, place.Similar))
 		}
-		if place.Of < 0 && place.Unclear == "" {
+		if place.Match == nil && place.Unclear == "" {
 			absent = append(absent, place.Student)
 		}
 	}

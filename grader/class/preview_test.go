@@ -13,6 +13,7 @@ import (
 	"distlabs/grader/decision"
 	"distlabs/grader/handin"
 	"distlabs/grader/handin/handintest"
+	"distlabs/grader/internal/matching"
 	"distlabs/grader/people"
 	"distlabs/grader/trial/trialtest"
 )
@@ -45,7 +46,8 @@ func TestPreview(t *testing.T) {
 		},
 	}
 	lab := trialtest.Toy(t).Labs[0]
-	p, err := newPreview(&lab, handIns, roster, &handin.Dates{Zone: "Europe/Berlin"},
+	p, err := newPreview(&lab, handIns, roster, matching.New(roster.List().Rows, nil, handin.Teams(handIns)),
+		&handin.Dates{Zone: "Europe/Berlin"},
 		[]string{"essay.pdf is no submission"}, new(handin.Deadlines))
 	require.NoError(t, err)
 	var out strings.Builder
@@ -133,7 +135,8 @@ func TestPreviewOfMoodle(t *testing.T) {
 			}
 			roster, err := decision.ReadRoster(file)
 			require.NoError(t, err)
-			p, err := newPreview(&lab, found, roster, new(handin.Dates), nil, new(handin.Deadlines))
+			p, err := newPreview(&lab, found, roster, matching.New(roster.List().Rows, nil, handin.Teams(found)),
+				new(handin.Dates), nil, new(handin.Deadlines))
 			require.NoError(t, err)
 			if tc.warning == "" {
 				require.Empty(t, p.warnings)

@@ -102,58 +102,6 @@ func (c *Class) settleColumn() error {
 		c.Column, say.Plain(strings.Join(list.Assignments(), "; ")))
 }
 
-// keepMatches restores the hand_in cells that the earlier grading read, if they are empty now or if the staff have not
-// named the roster again. It also names a renamed student's submission there. It returns sentences about the cells that
-// it replaces.
-func (c *Class) keepMatches(all []people.Team) (unused []string) {
-	list := c.Roster.List()
-	assigned := people.Assign(list.Rows, all)
-	candidates, arrivals := people.Resembling(list.Rows, all, assigned), c.newCandidates()
-	for i, s := range c.earlier.Join(list.Rows) {
-		row := &list.Rows[i]
-		if s == nil {
-			continue
-		}
-		if s.Submission == "" {
-			// The cell was "none" or named a missing submission. It must not hide the student's own submission.
-			stored := people.Row{HandIn: s.HandIn}
-			isUsable := stored.HasNone() && arrivals[i] == "" ||
-				s.HandIn != "" && !c.KeepMatches && len(people.Find(stored, all)) > 0
-			if row.HandIn == "" && len(assigned[i]) != 1 && isUsable {
-				row.HandIn = s.HandIn
-			}
-			continue
-		}
-		number := moodleNumber.FindString(s.Submission)
-		recorded := slices.IndexFunc(c.HandIns, func(h handin.HandIn) bool {
-			return h.ID == s.Submission || number != "" && strings.HasSuffix(h.ID, number)
-		})
-		isFree := !slices.ContainsFunc(assigned, func(found []int) bool { return slices.Contains(found, recorded) })
-		isByStaff := s.HandIn != "" && !strings.HasPrefix(number, "_"+row.Moodle+"_")
-		isRenamed := len(assigned[i]) == 0 && isFree && row.HandIn == "" && !isByStaff
-		isRestored := s.HandIn != row.HandIn && (c.KeepMatches || row.HandIn == "")
-		isContested := c.KeepMatches && len(candidates[i]) > 0 // a regrade keeps the match all the same
-		if !isRenamed && !isRestored && !isContested {
-			continue
-		}
-		// Reports of earlier versions lack the cell, and may not show which one of several submissions it named.
-		isSame := row.HandIn != "" && slices.Equal(people.Find(*row, all), []int{recorded})
-		cell := s.HandIn
-		if (cell == "" || isRenamed) && recorded >= 0 {
-			cell = c.HandIns[recorded].Student
-		}
-		if isSame || s.Alike != nil || cell == "" || len(people.Find(people.Row{HandIn: cell}, all)) == 0 {
-			continue
-		}
-		if row.HandIn != "" && isRestored {
-			unused = append(unused, fmt.Sprintf("%s, line %d: the hand_in cell for %s, because it was changed after "+
-				"grading; to use it, pass the file with -roster", c.Options.Roster, row.Line, row))
-		}
-		row.HandIn = cell
-	}
-	return unused
-}
-
 // keepReopened adds the earlier submission of each student whose new attempt in Moodle has no files. The export lacks
 // it, so the copy in the report takes its place.
 func (c *Class) keepReopened() {
@@ -177,7 +125,7 @@ func (c *Class) keepReopened() {
 			h.People = g.People
 			h.Notes = []string{"these files are from the earlier attempt, because the new attempt has no files"}
 			c.HandIns = append(c.HandIns, h)
-			s.Submission = record.Key(g) // for keepMatches, if the student has a new name
+			s.Submission = record.Key(g) // for storedDecisions, if the student has a new name
 		}
 	}
 }
@@ -207,6 +155,9 @@ func (c *Class) keepIDs() {
 		authors[s.Submission] = append(authors[s.Submission], s.Person)
 	}
 	missing := maps.Clone(c.earlier.Submissions)
+	for _, h := range c.discarded {
+		delete(missing, h.ID)
+	}
 	var unknown []int
 	for i, h := range c.HandIns {
 		if _, found := missing[h.ID]; !found {
@@ -259,14 +210,12 @@ func (s *Stored) UseRoster(file string) error {
 		return err
 	}
 	rows := roster.List().Rows
-	all := decision.TeamsOf(s.Grades)
-	roster.List().AddTestStudent(all)
+	m := record.MatchingOf(roster, s.Grades)
 	isKnown := func(student *record.Student) bool { return student != nil }
-	if err := roster.Unfit(all); err != nil && !slices.ContainsFunc(rec.Join(rows), isKnown) {
+	if err := m.Unfit(roster.List().Headings); err != nil && !slices.ContainsFunc(rec.Join(rows), isKnown) {
 		return err
 	}
-	places, _ := roster.Places(all)
-	if same, other := rec.SameAssignment(rows); isOtherAssignment(places) || same == 0 && other > 0 {
+	if same, other := rec.SameAssignment(rows); m.IsOtherAssignment() || same == 0 && other > 0 {
 		return fmt.Errorf("%s has participant numbers from a different assignment: use this assignment's "+
 			"grading worksheet", file)
 	}

@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"distlabs/grader/disk"
-	"distlabs/grader/handin"
 	"distlabs/grader/internal/fileop"
 	"distlabs/grader/people"
 	"distlabs/grader/say"
@@ -14,8 +13,18 @@ import (
 
 // propose writes a copy of the roster with the suggested matches. The staff can check the copy and use it as the roster.
 func (c *Class) propose() error {
-	text, students, err := c.Roster.Proposed(c.Preview.places)
-	if students == 0 || err != nil {
+	cells := make(map[int]string) // by line
+	for _, p := range c.matching.Places {
+		if p.Suggested != nil {
+			cells[p.Row.Line] = p.Suggested.Name()
+		}
+	}
+	students := len(cells)
+	if students == 0 {
+		return nil
+	}
+	text, err := people.WithHandIns(c.Roster.File(), cells)
+	if err != nil {
 		return err
 	}
 	file := filepath.Join(c.Out, "roster.csv")
@@ -34,15 +43,20 @@ func (c *Class) propose() error {
 }
 
 // keepEdits saves an earlier copy of the roster if it has hand_in cells that the new copy will lack, because the staff
-// may have typed them.
+// may have typed them. It ignores cells that a newer upload has replaced since.
 func (c *Class) keepEdits(file string) error {
 	earlier, err := people.Read(file)
 	if err != nil {
 		return nil // there is no earlier roster
 	}
 	cells := make(map[string][]string) // by student
-	for i, row := range c.Roster.List().Rows {
-		cells[row.String()] = append(cells[row.String()], row.HandIn, c.Preview.places[i].Suggested)
+	for _, p := range c.matching.Places {
+		cells[p.Student] = append(cells[p.Student], p.Row.HandIn)
+		for _, u := range p.Candidates {
+			if u == p.Suggested || p.Match != nil && u.IsOlderThan(p.Match.Version) {
+				cells[p.Student] = append(cells[p.Student], u.Name())
+			}
+		}
 	}
 	isLost := func(row people.Row) bool {
 		return row.HandIn != "" && !slices.Contains(cells[row.String()], row.HandIn)
@@ -57,37 +71,4 @@ func (c *Class) keepEdits(file string) error {
 	c.Preview.warnings = append(c.Preview.warnings, fmt.Sprintf("%s had other matches, so it was moved to %s. "+
 		"If you entered them, pass that file with -roster", file, saved))
 	return fileop.Rename(file, saved)
-}
-
-// newCandidates returns, by row, a submission that would be suggested for the student and that the earlier grading didn't
-// have. It ignores the word "none", because the staff may have written it before the submission arrived.
-func (c *Class) newCandidates() map[int]string {
-	rows := slices.Clone(c.Roster.List().Rows)
-	for i := range rows {
-		if rows[i].HasNone() {
-			rows[i].HandIn = ""
-		}
-	}
-	all := handin.Teams(c.HandIns)
-	candidates := make(map[int]string)
-	for i, members := range people.Resembling(rows, all, people.Assign(rows, all)) {
-		for _, m := range members {
-			if _, isKnown := c.earlier.Submissions[c.HandIns[m.Of].ID]; !isKnown {
-				candidates[i] = c.HandIns[m.Of].Student
-			}
-		}
-	}
-	return candidates
-}
-
-// aboutNewCandidates returns a warning for each student who is listed with "none", but seems to have submitted.
-func (c *Class) aboutNewCandidates() (warnings []string) {
-	candidates := c.newCandidates()
-	for i, row := range c.Roster.List().Rows {
-		if name := candidates[i]; name != "" && row.HasNone() {
-			warnings = append(warnings, say.Plain(fmt.Sprintf("line %d of the roster says that %s submitted nothing, "+
-				"but %q may be theirs. If so, enter that name in the hand_in column", row.Line, row, name)))
-		}
-	}
-	return warnings
 }

@@ -27,11 +27,10 @@ func (c *Class) timeByRoster() error {
 	if err != nil {
 		return err
 	}
-	all := handin.Teams(c.HandIns)
-	if places, _ := c.Roster.Places(all); isOtherAssignment(places) {
+	if c.matching.IsOtherAssignment() {
 		return nil // the times belong to another assignment; the preview warns
 	}
-	c.worksheetTimes = c.Roster.Times(all, zone)
+	c.worksheetTimes = c.matching.Times(zone)
 	for i, at := range c.worksheetTimes {
 		if c.HandIns[i].At.IsZero() {
 			c.HandIns[i].At = at

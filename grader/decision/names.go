@@ -3,7 +3,6 @@ package decision
 import (
 	"cmp"
 	"fmt"
-	"slices"
 	"strings"
 	"time"
 
@@ -39,28 +38,7 @@ func NameOf(g *marks.Grade) string {
 
 // Members returns the students of each submission as the roster names them. It adds the members of a group who are not
 // on the roster, and returns nil for a submission that belongs to nobody on the roster.
-func (r *Roster) Members(all []people.Team) [][]people.Person {
-	members := make([][]people.Person, len(all))
-	known := make([][]int, len(all))
-	places, _ := r.Places(all)
-	for _, place := range places {
-		if place.Of >= 0 {
-			p := place.Person
-			p.Name = cmp.Or(p.Name, place.Student)
-			members[place.Of] = append(members[place.Of], p)
-			known[place.Of] = append(known[place.Of], place.Member)
-		}
-	}
-	for i, s := range all {
-		for at, p := range s.People {
-			incomplete := len(s.People) > 1 && len(members[i]) > 0 && len(members[i]) < len(s.People)
-			if incomplete && !slices.Contains(known[i], at) {
-				members[i] = append(members[i], p)
-			}
-		}
-	}
-	return members
-}
+func (r *Roster) Members(all []people.Team) [][]people.Person { return r.match(all).Members() }
 
 // Name sets the field Roster of each result whose students are on the roster.
 func (r *Roster) Name(grades []*marks.Grade) {
@@ -74,14 +52,7 @@ func (r *Roster) Name(grades []*marks.Grade) {
 // Times returns the submission times in Moodle's grading worksheet, by index in all. It omits submissions without a
 // time.
 func (r *Roster) Times(all []people.Team, zone *time.Location) map[int]time.Time {
-	times := make(map[int]time.Time)
-	places, _ := r.Places(all)
-	for i, place := range places {
-		if at := r.List().Rows[i].Submitted(zone); place.Of >= 0 && at.After(times[place.Of]) {
-			times[place.Of] = at
-		}
-	}
-	return times
+	return r.match(all).Times(zone)
 }
 
 // Extended returns a line for each student with an extension in Moodle's grading worksheet: "NAME until TIME".
@@ -102,14 +73,12 @@ type Absence struct {
 
 // Absences returns the students with an unclear submission, and those on the roster without one.
 func (r *Roster) Absences(all []people.Team) (unclear, absent []Absence) {
-	places, _ := r.Places(all)
-	others, _ := r.Repeated(all, places)
-	for _, place := range slices.Concat(places, others) {
+	for _, place := range r.match(all).Everyone() {
 		a := Absence{NameOf(&marks.Grade{Student: place.Student, Roster: []people.Person{place.Person}}), place.Unclear}
 		switch {
 		case place.Unclear != "":
 			unclear = append(unclear, a)
-		case place.Of < 0:
+		case place.Match == nil:
 			absent = append(absent, a)
 		}
 	}

@@ -1,15 +1,13 @@
 package decision
 
 import (
-	"cmp"
 	"fmt"
 	"os"
 	"slices"
-	"strconv"
-	"strings"
 	"time"
 
 	"distlabs/grader/handin"
+	"distlabs/grader/internal/matching"
 	"distlabs/grader/marks"
 	"distlabs/grader/people"
 	"distlabs/grader/say"
@@ -66,20 +64,11 @@ func (r *Roster) Skipped() []string { return r.List().Skipped }
 
 // Unfit returns an error if no row matches any submission. In that case the roster belongs to another class, or uses
 // identifiers that the platform lacks, and no student would get a submission.
-func (r *Roster) Unfit(all []people.Team) error {
-	if len(r.List().Rows) == 0 || len(all) == 0 {
-		return nil
-	}
-	places, _ := r.Places(all)
-	if slices.ContainsFunc(places, func(p Place) bool { return p.Of >= 0 || p.Unclear != "" }) {
-		return nil
-	}
-	row := r.List().Rows[0]
-	student, _ := row.Student(people.Team{})
-	return fmt.Errorf("none of the submissions match a student on the roster. The roster has the columns %s; its "+
-		"first student is %s, and the first submission is from %s. Check that it is the roster for this class, or "+
-		"add a hand_in column with the submission names",
-		strings.Join(r.List().Headings, ", "), student, all[0])
+func (r *Roster) Unfit(all []people.Team) error { return r.match(all).Unfit(r.List().Headings) }
+
+// match computes the matching for one question. The grader's commands keep theirs instead.
+func (r *Roster) match(all []people.Team) *matching.Matching {
+	return matching.New(r.List().Rows, nil, all)
 }
 
 // A Place is a student on the roster, and the submission that was matched to the student.
@@ -95,115 +84,35 @@ type Place struct {
 	// set too, because the staff must confirm the match.
 	Suggested string
 
-	line    int             // the line in the roster
-	similar []people.Person // the people of submissions who may be the student
+	line int // the line in the roster
+}
+
+func placesOf(all []*matching.Place) (places []Place) {
+	for _, p := range all {
+		place := Place{
+			Student: p.Student,
+			Person:  p.Person,
+			Of:      -1,
+			Member:  p.Member,
+			Similar: p.Similar,
+			Unclear: p.Unclear,
+			line:    p.Row.Line,
+		}
+		if p.Match != nil {
+			place.Of = p.Match.Index
+		}
+		if p.Suggested != nil {
+			place.Suggested = p.Suggested.Name()
+		}
+		places = append(places, place)
+	}
+	return places
 }
 
 // Places returns a Place for each row of the roster, and the indexes of the submissions that match no row.
 func (r *Roster) Places(all []people.Team) (places []Place, left []int) {
-	taken := make([]bool, len(all))
-	assigned := people.Assign(r.List().Rows, all)
-	similar := people.Resembling(r.List().Rows, all, assigned)
-	discarded := discardedCopies(r.List().Rows, all, assigned)
-	for i, found := range assigned {
-		row := r.List().Rows[i]
-		place := Place{Student: row.String(), Of: -1, line: row.Line}
-		place.Person, place.Member = row.Student(people.Team{})
-		var names []string
-		for _, s := range found {
-			if s >= 0 {
-				taken[s] = true
-				names = append(names, all[s].String())
-			}
-		}
-		switch {
-		case len(similar[i]) > 0:
-			place.propose(all, similar, i)
-			for _, m := range similar[i] {
-				taken[m.Of] = true
-			}
-		case len(found) == 1:
-			place.Of = found[0]
-			place.Person, place.Member = row.Student(all[found[0]])
-			place.Similar = row.Similar(all[found[0]])
-			place.similar = discarded[i]
-		case len(names) == 1:
-			place.Unclear = fmt.Sprintf("several students on the roster match the submission %s; %s",
-				names[0], matchingAdvice(place.Person, all, found[:1]))
-		case len(names) > 1 && row.IsIn(all, found):
-			place.Unclear = inSeveral(all, found)
-		case len(names) > 1:
-			place.Unclear = fmt.Sprintf("several submissions match: %s; %s",
-				strings.Join(names, "; "), matchingAdvice(place.Person, all, found))
-		}
-		for j := range places {
-			if o := &places[j]; o.Of != place.Of && o.Student == place.Student && r.List().Rows[j].Person == row.Person {
-				const twice = "the roster gives this student two submissions"
-				o.Unclear, place.Unclear = twice, twice
-				o.Of, place.Of = -1, -1
-			}
-		}
-		places = append(places, place)
-	}
-	for i := range all {
-		if !taken[i] {
-			left = append(left, i)
-		}
-	}
-	return places, left
-}
-
-// discardedCopies returns, by row, the authors of the files that mention only students whose hand_in cell names another
-// submission. They must not get a row in the grade files, because a platform could take it for the student's.
-func discardedCopies(rows []people.Row, all []people.Team, assigned [][]int) map[int][]people.Person {
-	if !slices.ContainsFunc(rows, func(row people.Row) bool { return row.HandIn != "" }) {
-		return nil
-	}
-	undecided := slices.Clone(rows)
-	for i := range undecided {
-		undecided[i].HandIn = ""
-	}
-	candidates := people.Resembling(undecided, all, assigned)
-	isOpen := make(map[people.Member]bool)
-	for i, some := range candidates {
-		for _, m := range some {
-			isOpen[m] = isOpen[m] || rows[i].HandIn == "" || len(assigned[i]) != 1 || assigned[i][0] == m.Of
-		}
-	}
-	copies := make(map[int][]people.Person)
-	for i, some := range candidates {
-		for _, m := range some {
-			if !isOpen[m] {
-				copies[i] = append(copies[i], all[m.Of].People[m.At])
-			}
-		}
-	}
-	return copies
-}
-
-// propose marks the place as unclear, and names the submissions whose authors resemble the student in a row.
-func (p *Place) propose(all []people.Team, similar map[int][]people.Member, row int) {
-	var of []int
-	rivals := 0 // other students who may have one of them
-	for _, m := range similar[row] {
-		of = append(of, m.Of)
-		p.similar = append(p.similar, all[m.Of].People[m.At])
-		for other, theirs := range similar {
-			if other != row && slices.Contains(theirs, m) {
-				rivals++
-			}
-		}
-	}
-	const orNone = ", or the word none, in the roster's hand_in column"
-	switch names := choice(all, of); {
-	case len(of) > 1:
-		p.Unclear = fmt.Sprintf("their submission could be %s. Enter the one that counts", names) + orNone
-	case rivals > 0:
-		p.Unclear = fmt.Sprintf("the submission %s could be theirs, a classmate's or a pair's. Enter its name", names) + orNone
-	default:
-		p.Unclear = fmt.Sprintf("the submission %s seems to be theirs. Enter its name", names) + orNone
-		p.Suggested = nameFor(all[of[0]])
-	}
+	m := r.match(all)
+	return placesOf(m.Places), m.Unmatched()
 }
 
 // Proposed returns a copy of the roster whose column hand_in has the suggested submission for each student who has
@@ -222,72 +131,10 @@ func (r *Roster) Proposed(places []Place) (text []byte, students int, err error)
 	return text, len(handIns), err
 }
 
-// inSeveral explains that a student is in several submissions.
-func inSeveral(all []people.Team, found []int) string {
-	return fmt.Sprintf("the student is in %d submissions. "+
-		"Decide which one counts, and name it in the column hand_in of a roster (-roster): %s",
-		len(found), choice(all, found))
-}
-
-// matchingAdvice returns what the staff can add to the roster if names are not sufficient.
-func matchingAdvice(student people.Person, all []people.Team, found []int) string {
-	identified := slices.ContainsFunc(all[found[0]].People, func(p people.Person) bool {
-		return cmp.Or(p.Number, p.Login, p.Email, p.Canvas) != ""
-	})
-	if identified && cmp.Or(student.Number, student.Login, student.Email, student.Canvas) == "" {
-		return "add student numbers or e-mail addresses to the roster"
-	}
-	return "add a column hand_in to the roster, with the name of the student's submission: " + choice(all, found)
-}
-
-// choice returns the names of submissions as alternatives for the column hand_in.
-func choice(all []people.Team, found []int) string {
-	var names []string
-	for _, s := range found {
-		names = append(names, strconv.Quote(nameFor(all[s])))
-	}
-	return strings.Join(names, " or ")
-}
-
-// nameFor returns the name by which the column hand_in finds a submission.
-func nameFor(s people.Team) string {
-	if len(s.Names) > 0 {
-		return s.Names[0]
-	}
-	return s.String()
-}
-
 // Repeated returns the students who are in several submissions and are not on the roster.
-func (r *Roster) Repeated(all []people.Team, places []Place) (unclear []Place, of []people.Repeat) {
-	for _, again := range people.Repeated(all) {
-		if !r.includes(places, again.Person) {
-			unclear = append(unclear, Place{
-				Student: cmp.Or(again.Person.Name, again.Person.IDs()),
-				Person:  again.Person,
-				Of:      -1,
-				Member:  -1,
-				Unclear: inSeveral(all, again.In),
-			})
-			of = append(of, again)
-		}
-	}
-	return unclear, of
-}
-
-// includes reports whether a person is the student of one of the places, or may be the student of an unclear one.
-func (r *Roster) includes(places []Place, p people.Person) bool {
-	for i, place := range places {
-		if place.Person.Shares(p) || slices.Contains(place.similar, p) {
-			return true
-		}
-		if place.Unclear == "" {
-			continue
-		}
-		if _, at := r.List().Rows[i].Student(people.Team{People: []people.Person{p}}); at >= 0 {
-			return true
-		}
-	}
-	return false
+func (r *Roster) Repeated(all []people.Team, _ []Place) (unclear []Place, of []people.Repeat) {
+	places, of := r.match(all).Repeated()
+	return placesOf(places), of
 }
 
 // TeamOf returns the people of a result, so that a roster can find it.
@@ -315,23 +162,7 @@ func TeamsOf(grades []*marks.Grade) (all []people.Team) {
 // Students returns the students that other lists can refer to. The submissions come first, with the roster's
 // identifiers added to their people. They are followed by the students on the roster whose submission is missing or
 // unclear.
-func (r *Roster) Students(all []people.Team) []people.Team {
-	students := slices.Clone(all)
-	for i, members := range r.Members(all) {
-		students[i] = all[i].With(members)
-	}
-	places, _ := r.Places(all)
-	for i, place := range places {
-		row := r.List().Rows[i]
-		if place.Of >= 0 {
-			students[place.Of].Rows = append(students[place.Of].Rows, row) // in the order of Members
-			continue
-		}
-		nobody := people.Team{None: cmp.Or(place.Unclear, people.NothingSubmitted), Rows: []people.Row{row}}
-		students = append(students, nobody.With([]people.Person{place.Person}))
-	}
-	return students
-}
+func (r *Roster) Students(all []people.Team) []people.Team { return r.match(all).Students() }
 
 // Submitted reports whether a result of [Roster.Each] belongs to a submission.
 func Submitted(g *marks.Grade) bool { return !g.Trouble.IsKind(marks.NoSubmission) }
@@ -363,41 +194,15 @@ func (r *Roster) Groups() bool {
 }
 
 // Each returns a result for each student. Students who submitted together have copies of the same result.
-func (r *Roster) Each(lab *marks.Lab, grades []*marks.Grade) []*marks.Grade {
-	all := TeamsOf(grades)
-	var each []*marks.Grade
-	add := func(g *marks.Grade, student string, p people.Person) {
-		each = append(each, ResultFor(g, student, p))
-	}
-	has := make(map[int][]int) // by result: which of its people are on the roster
-	places, left := r.Places(all)
-	unclear, repeated := r.Repeated(all, places)
-	for _, place := range slices.Concat(places, unclear) {
-		if place.Of >= 0 {
-			has[place.Of] = append(has[place.Of], place.Member)
-			add(grades[place.Of], place.Student, place.Person)
-			continue
-		}
-		add(Nothing(lab, place.Unclear), place.Student, place.Person)
-	}
-	for _, again := range repeated {
-		for n, i := range again.In {
-			has[i] = append(has[i], again.At[n])
-		}
-	}
-	for i, g := range grades {
-		members := all[i].People
+func (r *Roster) Each(lab *marks.Lab, grades []*marks.Grade) (each []*marks.Grade) {
+	for _, p := range r.match(TeamsOf(grades)).Everyone() {
 		switch {
-		case len(members) > 1 && len(has[i]) < len(members):
-			for at, p := range members {
-				if !slices.Contains(has[i], at) && !r.includes(places, p) { // the others already have a result
-					add(g, cmp.Or(p.Name, p.IDs(), g.Student), p)
-				}
-			}
-		case len(has[i]) > 0: // it already has a result
-		case len(members) == 1 && r.includes(places, members[0]): // matched elsewhere, or the match is unclear
-		case len(members) < 2 && slices.Contains(left, i):
-			each = append(each, g)
+		case p.Match == nil:
+			each = append(each, ResultFor(Nothing(lab, p.Unclear), p.Student, p.Person))
+		case p.IsUploadOnly:
+			each = append(each, grades[p.Match.Index])
+		default:
+			each = append(each, ResultFor(grades[p.Match.Index], p.Student, p.Person))
 		}
 	}
 	return each

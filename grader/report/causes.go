@@ -6,11 +6,10 @@ type cause struct {
 	command        string // the arguments of override, or ""; with replace, Report.Replace removes the cause
 	flag           string // without a command: the flag to add to the grade command, or ""
 
-	isFact         bool // the staff need not decide anything
+	isFact         bool // the staff need not decide anything, unless it holds the grade
 	isOneDecision  bool // one command settles it for all students
 	hasLongDetails bool // each student needs a separate line, but the advice is the same
 	hasTwoGrades   bool // the staff can choose between two grades, so each student needs different advice
-	isAboutPoints  bool // the class page asks even without an upload, as it does for every question with a key
 
 	// isLeftToTotal is true if the total command ignores the cause for a student without a submission. It gives no 0
 	// unless the staff ask for that, and the other labs may show whose an unmatched submission is.
@@ -75,10 +74,22 @@ var (
 		reason:        "a suggested match hasn't been confirmed",
 		isOneDecision: true,
 	}
+	otherUpload = cause{
+		reason: "another upload may be the student's newest work",
+		advice: "To grade it, enter its name in the roster's hand_in column, and grade again. " +
+			"To keep the current points instead",
+		command:        replace,
+		hasLongDetails: true,
+	}
+	newerUpload = cause{
+		reason:         "there is a newer upload than the one in the roster's hand_in column",
+		advice:         "To keep the current points instead", // follows the command that accepts the suggestions
+		command:        replace,
+		hasLongDetails: true,
+	}
 	unreadable = cause{
-		reason:        "the submission could not be read, and the student may not be at fault",
-		advice:        "Fix the problem, then grade again",
-		isAboutPoints: true,
+		reason: "the submission could not be read, and the student may not be at fault",
+		advice: "Fix the problem, then grade again",
 	}
 	pointsWithheld = cause{
 		reason:  "the grader could not decide some of the points",
@@ -111,10 +122,9 @@ var (
 		command: replace,
 	}
 	unexplained = cause{
-		reason:        "the points have changed even though there are no new files or overrides",
-		advice:        "Check the roster, the extensions and any -commit flags, then grade again. To confirm the new points",
-		command:       replace,
-		isAboutPoints: true,
+		reason:  "the points have changed even though there are no new files or overrides",
+		advice:  "Check the roster, the extensions and any -commit flags, then grade again. To confirm the new points",
+		command: replace,
 	}
 	otherDeadline = cause{
 		flag: "-deadline TIME",
@@ -123,7 +133,6 @@ var (
 		advice: "Compare the deadlines and the time zones. Then grade again with the correct -deadline, " +
 			"or list these students in -extensions",
 		isOneDecision: true,
-		isAboutPoints: true,
 	}
 	reopened = cause{
 		reason:  "the attempt was reopened, so the earlier result counts until the student submits new files",
@@ -135,14 +144,12 @@ var (
 		reason: "the platform shows a submission time that doesn't match the graded files",
 		advice: `Grade a new export, or enter the time in the "handed in" column of the -extensions file. ` +
 			"To upload the current points anyway",
-		command:       replace,
-		isAboutPoints: true,
+		command: replace,
 	}
 	notExported = cause{
-		reason:        "the student has submitted, but is not in the export",
-		advice:        "Grade an export that includes this student" + orReplace,
-		command:       replace,
-		isAboutPoints: true,
+		reason:  "the student has submitted, but is not in the export",
+		advice:  "Grade an export that includes this student" + orReplace,
+		command: replace,
 	}
 	deadlineOpen = cause{
 		reason:  "the student's deadline is not known",
@@ -159,7 +166,6 @@ var (
 		reason:        "an unmatched submission may belong to this student",
 		advice:        nameSubmission + orReplace,
 		command:       replace,
-		isAboutPoints: true,
 		isLeftToTotal: true,
 	}
 	unenrolled = cause{
@@ -181,14 +187,12 @@ var (
 		advice:        nameMembers + ". If these students really submitted nothing, confirm all of their zeros",
 		command:       "-replace everybody",
 		isOneDecision: true,
-		isAboutPoints: true,
 	}
 	missedByClass = cause{
 		reason:        "the whole class missed the deadline, so that date may be wrong",
 		advice:        "Correct the deadline and grade again. If it is right, confirm all of the late grades",
 		command:       "-replace everybody",
 		isOneDecision: true,
-		isAboutPoints: true,
 	}
 	failedReference = cause{advice: "Fix the problem, or grade again with -despite-reference", isLeftToTotal: true}
 )
@@ -208,9 +212,8 @@ var (
 		command: replace,
 	}
 	otherCommit = cause{
-		reason:        "an override or a correction may have made another commit the best one",
-		advice:        "Grade again so that the grader can pick the best commit",
-		isAboutPoints: true,
+		reason: "an override or a correction may have made another commit the best one",
+		advice: "Grade again so that the grader can pick the best commit",
 	}
 	unopened = cause{
 		reason:         "the grader couldn't open the submission or choose between its versions",
@@ -310,7 +313,6 @@ var (
 		reason: "the repository is listed but has no clone, so it could not be read",
 		advice: "Run grader fetch, fix any failure that it lists, and grade again. " +
 			"If the student has no repository, first delete their line from the list of repositories",
-		isAboutPoints: true,
 	}
 	neverFetched = cause{
 		reason:         "the repository is listed but was never fetched, so work may be missing",
@@ -326,16 +328,14 @@ var (
 		hasLongDetails: true,
 	}
 	twoURLs = cause{
-		reason:        "the list of repositories has several URLs for this name",
-		advice:        correctList,
-		isAboutPoints: true,
+		reason: "the list of repositories has several URLs for this name",
+		advice: correctList,
 	}
 	refusedLines = cause{
 		reason:         "no submission was found, but the student's repository may be on a line that grader fetch could not use",
 		advice:         correctList + orReplace,
 		command:        replace,
 		hasLongDetails: true,
-		isAboutPoints:  true,
 	}
 )
 

@@ -25,7 +25,7 @@ func (r *Report) classPages(grades []*marks.Grade, more []classFormat) error {
 	if !r.uses(moodle) { // the file has only a heading
 		class.Formats = slices.DeleteFunc(class.Formats, func(f classFormat) bool { return f.Name == moodle.file })
 	}
-	class.Warnings = append(class.fetchWarnings(), r.withoutFeedback()...)
+	class.Warnings = slices.Concat(class.fetchWarnings(), class.unknownTimes(), r.withoutFeedback())
 	r.openCases = 0
 	for _, q := range class.Questions() {
 		r.openCases += len(q.Cases)
@@ -54,6 +54,7 @@ type ClassView struct {
 	Median   float64
 	Full     int // students with all points that are not bonus points
 	Broken   int // students with a test that the grader could not decide about
+	Held     int // students whose grade is held
 	Withheld int // the sum of the withheld points
 	Points   *Histogram
 	Rules    []RuleView // the most frequent first
@@ -61,7 +62,7 @@ type ClassView struct {
 	Tests    []TestView
 	Unclear  []decision.Absence // students on the roster whose submission is not clear
 	Absent   []decision.Absence // students on the roster without a submission
-	Warnings []string           // about fetches and feedback; they need no decision
+	Warnings []string           // about fetches, times and feedback; they need no decision
 
 	tested []*marks.Grade // the elements of Grades that the statistics include
 	table  *studentTable
@@ -120,10 +121,13 @@ func classView(r *Report, grades []*marks.Grade) *ClassView {
 	grades = byName(grades)
 	v := &ClassView{Report: r, Formats: classFormats, Grades: grades}
 	for _, g := range r.results {
+		if g.Provisional {
+			v.Held++
+		}
 		if decision.Submitted(g) {
 			continue
 		}
-		a := decision.Absence{Student: decision.NameOf(&marks.Grade{Student: g.Student, Roster: g.People}), Why: g.Broken}
+		a := decision.Absence{Student: nameOfAbsent(g), Why: g.Broken}
 		if decision.Absent(g) {
 			v.Absent = append(v.Absent, a)
 		} else {
@@ -145,6 +149,11 @@ func classView(r *Report, grades []*marks.Grade) *ClassView {
 	v.Unbegun = unwrittenParts(r.Lab, v.tested)
 	v.table = newStudentTable(v)
 	return v
+}
+
+// nameOfAbsent returns the name of a student without a submission.
+func nameOfAbsent(g *marks.Grade) string {
+	return decision.NameOf(&marks.Grade{Student: g.Student, Roster: g.People})
 }
 
 // byName returns a copy of grades, sorted by the students' names.

@@ -193,21 +193,23 @@ func (v *ClassView) uncertainMatches() (cases []openCase) {
 	return cases
 }
 
-// needsDecision reports whether the class page asks about a row that is left out. Otherwise it only lists the row.
-func (r *Report) needsDecision(u uploadRow) bool {
-	return !u.cause.isFact && (r.uses(u.platform) || u.cause.isAboutPoints || u.key != "")
+// needsDecision reports whether the staff are asked about a row that is left out. Otherwise it is only listed. Every held
+// grade needs a decision, unless the staff have already made one on the platform.
+func (u uploadRow) needsDecision() bool {
+	return !u.cause.isFact || u.grade.Provisional && u.cause != byHand
+}
+
+// hasOwnDecision reports whether the class page asks about the row under a heading for its cause.
+func (u uploadRow) hasOwnDecision() bool {
+	return u.cause == suggested || u.cause == pointsWithheld || u.cause == unclear && !u.today.graded
 }
 
 // Facts returns lines about the students whom an upload leaves out, although nobody needs to decide anything.
 func (v *ClassView) Facts() (lines []string) {
 	for _, u := range slices.Concat(v.Report.omitted...) {
-		if !v.Report.needsDecision(u) && u.cause != suggested {
+		if !u.needsDecision() {
 			student := record.Identifier(u.student)
-			line := v.Report.omissionLine(student, u)
-			if u.cause.isFact { // the other lines already end with their advice
-				line += ". " + v.Report.advice(u.question, student)
-			}
-			lines = append(lines, line)
+			lines = append(lines, v.Report.omissionLine(student, u)+". "+v.Report.advice(u.question, student))
 		}
 	}
 	return lines
@@ -217,7 +219,7 @@ func (v *ClassView) Facts() (lines []string) {
 func (v *ClassView) omittedRows() (all []*openDecision) {
 	r := v.Report
 	for _, rows := range r.omitted {
-		if !r.needsDecision(rows[0]) || rows[0].cause == suggested { // see suggestedMatches
+		if !rows[0].needsDecision() || rows[0].hasOwnDecision() {
 			continue
 		}
 		p, why := rows[0].platform, rows[0].cause
@@ -225,6 +227,10 @@ func (v *ClassView) omittedRows() (all []*openDecision) {
 		switch why.reason {
 		case unopened.reason:
 			q.Advice = takeOutFiles + ", and run the first command. " + rows[0].advice + ", run the second:"
+		case newerUpload.reason:
+			q.Advice = fmt.Sprintf("%s the first command. %s for a student, run the command under their name:",
+				r.suggestionAdvice(), rows[0].advice)
+			q.Command = r.gradeCommand(newRoster)
 		case unowned.reason:
 			q.Advice = r.unmatchedNames() + q.Advice
 		}
@@ -254,7 +260,7 @@ func (v *ClassView) omittedRows() (all []*openDecision) {
 		}
 		for _, u := range rows {
 			c := openCase{Student: u.grade.Student, Text: u.detail}
-			if q.Command == "" {
+			if why.command != "" && !why.isOneDecision {
 				c.Commands = []string{r.overrideCommand(why.command, record.Identifier(u.student))}
 			}
 			if why == unopened {
@@ -295,6 +301,15 @@ func (v *ClassView) fetchWarnings() (lines []string) {
 		lines = append(lines, shortList(students[text])+": "+text)
 	}
 	return lines
+}
+
+// unknownTimes returns one note about all submissions that have no time, and that nothing else shows to be late.
+func (v *ClassView) unknownTimes() []string {
+	isAsked := func(g *marks.Grade) bool { return isLate(g) || len(g.Doubts) > 0 }
+	if lines := Untimed(slices.DeleteFunc(slices.Clone(v.Grades), isAsked)); lines != nil {
+		return []string{strings.Join(lines, ". ") + "."}
+	}
+	return nil
 }
 
 // decisionAbout returns the decision about a cause that the staff settle by grading again.

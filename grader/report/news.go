@@ -198,7 +198,7 @@ func (r *Report) newRows(named map[string]bool) (lines []string) {
 			return true
 		}
 		isNew := !named[u.studentKey] && !r.printed.has(u.reasonFact(), true)
-		return isNew && (!u.cause.isFact || len(r.printed.digests) == 0)
+		return isNew && (u.needsDecision() || len(r.printed.digests) == 0)
 	})...)
 }
 

@@ -31,7 +31,8 @@ func (r *Report) omissions(p *platform) (groups [][]uploadRow) {
 	byReason := make(map[string][]uploadRow)
 	for _, u := range r.rowsFor(p) {
 		if u.cause.isListed() {
-			byReason[u.reason] = append(byReason[u.reason], u)
+			key := fmt.Sprint(u.reason, " ", u.needsDecision())
+			byReason[key] = append(byReason[key], u)
 		}
 	}
 	for _, reason := range slices.Sorted(maps.Keys(byReason)) {
@@ -142,7 +143,7 @@ func (r *Report) omissionLine(student string, rows ...uploadRow) string {
 		names = append(names, u.withDetail(u.grade.Student))
 	}
 	line := fmt.Sprintf("  %s: %s", strings.Join(names, "; "), rows[0].reason)
-	if rows[0].cause.isFact {
+	if !rows[0].needsDecision() {
 		return line
 	}
 	return line + ". " + r.advice(rows[0].question, student)
@@ -167,6 +168,9 @@ func (r *Report) advice(q question, student string) string {
 	switch {
 	case q.cause == suggested:
 		return r.suggestionAdvice() + ": " + r.gradeCommand(newRoster)
+	case q.cause == newerUpload:
+		return fmt.Sprintf("%s `%s`. %s: %s",
+			r.suggestionAdvice(), r.gradeCommand(newRoster), q.advice, r.overrideCommand(replace, student))
 	case q.cause == unopened:
 		return r.unopenedAdvice(q, student)
 	case q.other != nil:
@@ -213,6 +217,9 @@ func (r *Report) Replace(grades []*marks.Grade, name string) (*marks.Grade, erro
 			before.Basis = &u.today.basis
 			if u.key != "" { // otherwise the staff haven't been shown the hold yet
 				r.confirmHold(u)
+			}
+			if u.cause == otherUpload || u.cause == newerUpload {
+				r.Record.Cover(u.studentKey)
 			}
 			for _, key := range u.decisions {
 				delete(r.Record.Doubts.Decisions, key)

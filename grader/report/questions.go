@@ -91,7 +91,7 @@ func questionsAbout(f gradeFacts) questions {
 	if f.now.unreplaceable(f.before, f.today) == byHand && f.mayShowAutomaticZero() {
 		all = append(all, f.askAboutEntry(automaticZero))
 	}
-	all = slices.Concat(all, f.aboutResult(), f.aboutDecisions(), f.aboutFiles(), f.aboutPlatform(), f.aboutDeadline())
+	all = slices.Concat(all, f.aboutUncovered(), f.aboutResult(), f.aboutDecisions(), f.aboutFiles(), f.aboutPlatform(), f.aboutDeadline())
 	if was := f.before.Basis; was != nil && f.today.graded && f.class.IsUnexplained(*was, f.today.basis, f.wasTaken) {
 		all = append(all, ask(unexplained, fmt.Sprintf("%s before, %d now", counted(was.Points, "point"), f.grade.Points)))
 	}
@@ -215,7 +215,7 @@ func (f gradeFacts) warnings() (all questions) {
 	}
 	if g := f.grade; len(g.Doubts) > 0 {
 		warn(uncertainTime, strings.Join(g.Doubts, " "))
-	} else if g.Choice == nil && untimed(g) && (f.lab.Late.PerDay > 0 || f.lab.Late.Until > 0) {
+	} else if g.Choice == nil && untimed(g) && isLate(g) && (f.lab.Late.PerDay > 0 || f.lab.Late.Until > 0) {
 		warn(uncertainTime, "The submission time is unknown, so no late penalty was applied.")
 	}
 	return all

@@ -95,7 +95,11 @@ func (r *Report) decideRecord(grades []*marks.Grade) (err error) {
 		}
 		return nil
 	}
-	matched, err := record.Match(r.Roster, r.Lab, grades, r.Dates)
+	m := r.Matching
+	if m == nil {
+		m = record.MatchingOf(r.Roster, grades)
+	}
+	matched, err := record.New(m, r.Roster, r.Lab, grades, r.Dates)
 	r.newRecord = *matched
 	r.newRecord.RefusedLines = r.RefusedLines
 	r.newRecord.Doubts = r.Doubts

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 
 	"distlabs/grader/decision"
@@ -12,7 +13,7 @@ import (
 )
 
 // In a class with ordinary files, nearly every student may have a suggested match. The staff check all of them in one
-// copy of the roster, so the report counts these students instead of listing them.
+// copy of the roster, so the terminal counts these students instead of listing them.
 
 // aboutUnowned returns a question if a submission without a certain author may be the student's.
 func (f gradeFacts) aboutUnowned() questions {
@@ -27,6 +28,22 @@ func (f gradeFacts) aboutUnowned() questions {
 		q.advice = nameSubmission + ", adding -complete if you have every submission" + orReplace
 	}
 	return questions{q}
+}
+
+// aboutUncovered returns a question if the student's hand_in cell doesn't cover all uploads that may be theirs.
+func (f gradeFacts) aboutUncovered() questions {
+	c := otherUpload
+	var names []string
+	for _, u := range f.recorded.Uncovered {
+		names = append(names, strconv.Quote(u.Name))
+		if u.IsSuggested && f.class.Doubts.SuggestedRoster != "" {
+			c = newerUpload
+		}
+	}
+	if names == nil {
+		return nil
+	}
+	return questions{ask(c, series(names, "and"))}
 }
 
 // suggestedRoster returns the path of the roster's copy with the suggested matches, or "" if there is none.
@@ -54,21 +71,17 @@ func (r *Report) suggestionAdvice() string {
 
 // suggestedMatches returns the decision about all suggested matches, or nil.
 func (r *Report) suggestedMatches() *openDecision {
-	n := 0
+	q := &openDecision{
+		Title:   "Suggested matches to check",
+		Advice:  "The suggestions are only for this lab, so start each lab from your original roster. " + r.suggestionAdvice() + ":",
+		Command: r.gradeCommand(newRoster),
+	}
 	for _, s := range r.newRecord.Students {
 		if s.IsSuggested {
-			n++
+			q.Cases = append(q.Cases, openCase{Student: s.Name, Text: s.Unclear})
 		}
 	}
-	if n == 0 {
-		return nil
-	}
-	return &openDecision{
-		Title:   "Suggested matches to check: " + counted(n, "student"),
-		Advice:  r.suggestionAdvice() + ":",
-		Command: r.gradeCommand(newRoster),
-		Cases:   []openCase{{Text: "That copy is only for this lab, so start each lab from your original roster."}},
-	}
+	return withCount("student", q)
 }
 
 // unmatchedNames returns a sentence, followed by a space, that lists the submissions without a student. It returns "" if

@@ -57,6 +57,7 @@ type studentRow struct {
 	Grade    *marks.Grade    `json:"-"` // nil without a submission, unless the staff have given points
 	Cells    []numberCell    `json:"-"` // between the points and the findings
 	Findings []marks.Finding `json:"-"`
+	IsHeld   bool            `json:"-"` // set only without a submission
 }
 
 // A numberCell is a number in a row.
@@ -75,7 +76,7 @@ const unknown = -1
 // A status is a choice of the filter byStatus.
 type status struct {
 	name, label string
-	has         func(g *marks.Grade) bool // nil if it is for students without a submission
+	has         func(g *marks.Grade) bool // nil if a submission's result doesn't decide it
 }
 
 const (
@@ -91,7 +92,7 @@ var statuses = []status{
 	{name: "not-run", label: "does not compile or run", has: func(g *marks.Grade) bool { return !isCounted(g) }},
 	{name: "not-written", label: "did not attempt a part", has: skippedRequiredPart},
 	{name: "withheld", label: "points withheld", has: func(g *marks.Grade) bool { return g.Withheld > 0 }},
-	{name: statusNotFinal, label: "held", has: func(g *marks.Grade) bool { return g.Provisional }},
+	{name: statusNotFinal, label: "held"},
 	{name: "late", label: "late", has: isLate},
 	{name: "corrected", label: "corrected", has: func(g *marks.Grade) bool { return g.Corrected != nil }},
 	{name: statusByHand, label: "decided by hand", has: func(g *marks.Grade) bool { return g.DecidedByHand() > 0 }},
@@ -109,18 +110,16 @@ func isLate(g *marks.Grade) bool { return g.Lateness != nil && g.Lateness.Late }
 func newStudentTable(v *ClassView) *studentTable {
 	t := &studentTable{Columns: columnsOf(v.Report.Lab), Choices: choicesOf(v), Rows: []*studentRow{}}
 	for _, g := range v.Grades {
-		t.Rows = append(t.Rows, t.rowOf(v.Report.Lab, g))
-	}
-	for _, a := range v.Unclear {
-		t.Rows = append(t.Rows, t.rowWithout(a.Student, statusUnclear, marks.Broken))
-	}
-	absent := slices.DeleteFunc(slices.Clone(v.Report.results), func(g *marks.Grade) bool { return !decision.Absent(g) })
-	for i, a := range v.Absent {
-		row := t.rowWithout(a.Student, statusAbsent, marks.Skipped)
-		if absent[i].DecidedByHand() > 0 {
-			t.addDecided(row, absent[i])
+		row := t.rowOf(v.Report.Lab, g)
+		if g.Provisional && v.Report.hasStudent(g) { // otherwise the held grade has its own row
+			t.choose(row, byStatus, statusNotFinal)
 		}
 		t.Rows = append(t.Rows, row)
+	}
+	for _, g := range v.Report.results {
+		if !decision.Submitted(g) {
+			t.Rows = append(t.Rows, t.rowWithout(g))
+		}
 	}
 	slices.SortStableFunc(t.Rows, func(a, b *studentRow) int { return compareNames(a.Name, b.Name) })
 
@@ -258,14 +257,25 @@ func findingsOf(g *marks.Grade) (all []marks.Finding) {
 }
 
 // rowWithout is rowOf for a student without a submission.
-func (t *studentTable) rowWithout(student, status string, v marks.Verdict) *studentRow {
-	row := &studentRow{Name: say.Plain(student), Keys: []int{unknown}, Has: make(map[string][]int)}
+func (t *studentTable) rowWithout(g *marks.Grade) *studentRow {
+	status, v := statusUnclear, marks.Broken
+	if decision.Absent(g) {
+		status, v = statusAbsent, marks.Skipped
+	}
+	row := &studentRow{Name: say.Plain(nameOfAbsent(g)), Keys: []int{unknown}, Has: make(map[string][]int)}
 	const others = 3 // the name, the points and the findings
 	for range len(t.Columns) - others {
 		row.addCell(unknown, marks.Skipped)
 	}
 	t.choose(row, byStatus, status)
 	row.Findings = []marks.Finding{{What: t.Choices[byStatus][row.Has[byStatus][0]].Label, Verdict: v}}
+	if decision.Absent(g) && g.DecidedByHand() > 0 {
+		t.addDecided(row, g)
+	}
+	if g.Provisional {
+		row.IsHeld = true
+		t.choose(row, byStatus, statusNotFinal)
+	}
 	return row
 }
 
@@ -279,9 +289,6 @@ func (t *studentTable) addDecided(row *studentRow, g *marks.Grade) {
 		row.Cells[i-2].Text = strconv.Itoa(part.Points) // the name and the points have no cells
 	}
 	t.choose(row, byStatus, statusByHand)
-	if g.Provisional {
-		t.choose(row, byStatus, statusNotFinal)
-	}
 }
 
 // pointsKey returns the key of the column with the points. Bonus points decide only between equal points.

@@ -188,7 +188,7 @@ func (o Old) studentOf(row oldRow) *Student {
 func (o Old) studentsOfResults() (students []*Student) {
 	for _, g := range o.Grades {
 		if g.Roster == nil {
-			students = append(students, studentsOf(nil, o.Lab, []*marks.Grade{g})...)
+			students = append(students, studentsOf(MatchingOf(nil, []*marks.Grade{g}), []*marks.Grade{g})...)
 		}
 		for _, p := range g.Roster {
 			students = append(students, &Student{Name: cmp.Or(p.Name, g.Student), Person: p, Listed: true, Submission: Key(g)})

@@ -8,6 +8,7 @@ import (
 
 	"distlabs/grader/decision"
 	"distlabs/grader/handin"
+	"distlabs/grader/internal/matching"
 	"distlabs/grader/marks"
 	"distlabs/grader/people"
 )
@@ -70,8 +71,9 @@ func (r *Record) Add(roster *decision.Roster, lab *marks.Lab, grades []*marks.Gr
 	}
 	hadList := dates.Extensions != ""
 	dates.Extensions = "" // the file may have changed
-	fresh := studentsOf(roster, lab, grades)
-	deadlines, err := setDeadlines(fresh, roster, grades, dates)
+	m := MatchingOf(roster, grades)
+	fresh := studentsOf(m, grades)
+	deadlines, err := setDeadlines(fresh, m, roster, dates)
 
 	var unused []string
 	if err != nil {
@@ -210,20 +212,19 @@ func (r *Record) addStudent(added *Student, claimed map[string]bool, grades []*m
 
 // setDeadlines sets the deadlines of the students without a submission, and returns the deadlines of the submissions.
 // students is the result of studentsOf. If there is an error, the deadlines of these students are marked as unknown.
-func setDeadlines(students []*Student, roster *decision.Roster, grades []*marks.Grade,
-	dates handin.Dates) ([]handin.Deadline, error) {
-	rows := len(roster.List().Rows)
+func setDeadlines(students []*Student, m *matching.Matching, roster *decision.Roster, dates handin.Dates) ([]handin.Deadline, error) {
+	rows, uploads := len(m.Places), len(m.Uploads)
 	if rows == 0 {
-		return make([]handin.Deadline, len(grades)), nil
+		return make([]handin.Deadline, uploads), nil
 	}
 	dates.BeforeDeadline = false
-	handIns := make([]handin.HandIn, len(grades))
+	handIns := make([]handin.HandIn, uploads)
 	for i := range handIns {
 		handIns[i].At = time.Unix(0, 0) // the grading has found their times
 		handIns[i].Due = dates.Due
 	}
-	deadlines, err := dates.Apply(handIns, roster.Students(decision.TeamsOf(grades)), roster.File())
-	next := len(grades)
+	deadlines, err := dates.Apply(handIns, m.Students(), roster.File())
+	next := uploads
 	for _, s := range students[:rows] {
 		switch {
 		case s.Submission != "":
@@ -238,5 +239,5 @@ func setDeadlines(students []*Student, roster *decision.Roster, grades []*marks.
 	if err != nil {
 		return nil, fmt.Errorf("the deadlines cannot be read: %w", err)
 	}
-	return deadlines.Of[:len(grades)], nil
+	return deadlines.Of[:uploads], nil
 }

@@ -6,6 +6,7 @@ import (
 
 	"distlabs/grader/decision"
 	"distlabs/grader/handin"
+	"distlabs/grader/internal/matching"
 	"distlabs/grader/marks"
 	"distlabs/grader/people"
 )
@@ -26,6 +27,13 @@ type Student struct {
 
 	// HandIn is the student's cell in the roster's column hand_in.
 	HandIn string `json:"hand_in,omitempty"`
+
+	// Covered holds the keys of the student's other uploads that HandIn has dealt with; see [matching.Upload.Key]. It is
+	// nil if that isn't known, because no grading of this version has read the cell.
+	Covered []string `json:"covered,omitzero"`
+
+	// Uncovered lists the uploads that may be the student's newest work, although HandIn doesn't name them.
+	Uncovered []Upload `json:"uncovered,omitempty"`
 
 	// Submission is the [Key] of the student's submission, or "" if none was matched.
 	Submission string `json:"submission,omitempty"`
@@ -74,6 +82,32 @@ type Student struct {
 	Added bool `json:"-"`
 }
 
+// An Upload is an upload that holds a student's grade.
+type Upload struct {
+	Name        string `json:"name"`
+	Key         string `json:"key"`
+	IsSuggested bool   `json:"suggested,omitempty"` // the copy of the roster names it; see [Doubts.SuggestedRoster]
+}
+
+// Cover lets a student's hand_in cell cover the uploads that hold the grade. It does the same for any partners.
+func (r *Record) Cover(studentKey string) {
+	confirmed := *r.ByKey(studentKey)
+	for _, s := range r.Students {
+		if s.Key != studentKey && (s.Submission == "" || s.Submission != confirmed.Submission) {
+			continue
+		}
+		var open []Upload
+		for _, u := range s.Uncovered {
+			if slices.ContainsFunc(confirmed.Uncovered, func(shown Upload) bool { return shown.Key == u.Key }) {
+				s.Covered = append(slices.Clip(s.Covered), u.Key)
+			} else {
+				open = append(open, u)
+			}
+		}
+		s.Uncovered = open
+	}
+}
+
 // Identity returns s.Person, with s.Name as the name if it has none.
 func (s *Student) Identity() people.Person {
 	p := s.Person
@@ -93,11 +127,19 @@ func (s *Student) team() people.Team {
 	return people.Team{Names: []string{s.Name}, People: []people.Person{s.Person}}
 }
 
-// Match matches the students of a roster to the submissions. The roster may be nil.
-func Match(roster *decision.Roster, lab *marks.Lab, grades []*marks.Grade, dates handin.Dates) (*Record, error) {
+// MatchingOf matches a roster, which may be nil, to results. It knows nothing about earlier decisions.
+func MatchingOf(roster *decision.Roster, grades []*marks.Grade) *matching.Matching {
+	teams := decision.TeamsOf(grades)
+	roster.List().AddTestStudent(teams)
+	return matching.New(roster.List().Rows, nil, teams)
+}
+
+// New returns the record of a grading. The roster may be nil. grades holds the result of each element of m.Uploads.
+func New(m *matching.Matching, roster *decision.Roster, lab *marks.Lab, grades []*marks.Grade, dates handin.Dates) (*Record, error) {
 	r := &Record{
 		Lab:            lab.Dir,
 		Submissions:    make(map[string]Submission),
+		Versions:       make(map[string]matching.Version),
 		Gradebook:      GradebookOf(roster, lab),
 		LateDigest:     LateDigest(lab, dates),
 		BeforeDeadline: dates.BeforeDeadline,
@@ -106,36 +148,41 @@ func Match(roster *decision.Roster, lab *marks.Lab, grades []*marks.Grade, dates
 	for _, g := range grades {
 		r.Submissions[Key(g)] = SubmissionOf(g, dates)
 	}
-	r.Students = studentsOf(roster, lab, grades)
-	_, err := setDeadlines(r.Students, roster, grades, dates)
+	for _, u := range slices.Concat(m.Uploads, m.Discarded) {
+		if u.Contents != "" {
+			r.Versions[VersionKey(u.Name())] = u.Version
+		}
+	}
+	r.Students = studentsOf(m, grades)
+	_, err := setDeadlines(r.Students, m, roster, dates)
 	return r, err
 }
 
 // studentsOf returns a student for each row of a roster, in the same order, and then the students who are not on it.
-func studentsOf(roster *decision.Roster, lab *marks.Lab, grades []*marks.Grade) (students []*Student) {
-	teams := decision.TeamsOf(grades)
-	roster.List().AddTestStudent(teams)
-	for _, g := range roster.Each(lab, grades) {
-		s := &Student{Name: g.Student, Person: PersonOf(g)}
-		if decision.Submitted(g) {
-			s.Submission = Key(g)
-		} else {
-			s.Unclear = g.Broken
+func studentsOf(m *matching.Matching, grades []*marks.Grade) (students []*Student) {
+	for i, p := range m.Everyone() {
+		s := &Student{
+			Name:          p.Student,
+			Person:        p.Person,
+			Listed:        i < len(m.Places),
+			OnRoster:      i < len(m.Places),
+			HandIn:        p.Row.HandIn,
+			Covered:       p.Covered,
+			Unclear:       p.Unclear,
+			HasCandidates: p.HasOpenChoice(),
+			IsSuggested:   p.HasOpenChoice() && p.Suggested != nil,
+		}
+		for _, u := range p.Uncovered {
+			s.Uncovered = append(s.Uncovered, Upload{Name: u.Name(), Key: u.Key(), IsSuggested: u == p.Suggested})
+		}
+		if p.Match != nil {
+			g := grades[p.Match.Index]
+			s.Submission, s.Similar = Key(g), p.Similar
+			if p.IsUploadOnly {
+				s.Name, s.Person = g.Student, PersonOf(g)
+			}
 		}
 		students = append(students, s)
-	}
-	places, _ := roster.Places(teams)
-	rows := roster.List().Rows
-	candidates := people.Resembling(rows, teams, people.Assign(rows, teams))
-	for i, place := range places {
-		students[i].Listed = true
-		students[i].OnRoster = true
-		students[i].HandIn = rows[i].HandIn
-		students[i].HasCandidates = len(candidates[i]) > 0
-		students[i].IsSuggested = place.Suggested != ""
-		if place.Of >= 0 {
-			students[i].Similar = place.Similar
-		}
 	}
 	return students
 }

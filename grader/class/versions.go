@@ -1,0 +1,163 @@
+package class
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"io/fs"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"distlabs/grader/handin"
+	"distlabs/grader/internal/matching"
+	"distlabs/grader/internal/record"
+	"distlabs/grader/internal/stubtext"
+	"distlabs/grader/marks"
+	"distlabs/grader/say"
+)
+
+// match computes the grading's matching, and takes the discarded attempts out of c.HandIns. It returns sentences about
+// the typed cells that have no effect.
+func (c *Class) match() (unused []string) {
+	all := handin.Teams(c.HandIns)
+	for i := range all { // the staff may copy a name from the report's folders
+		all[i].Names = append(all[i].Names, say.Slug(all[i].Names[0]))
+	}
+	c.Roster.List().AddTestStudent(all)
+	c.decisions, unused = c.storedDecisions(all)
+	c.matching = matching.New(c.Roster.List().Rows, c.decisions, all)
+	c.uploaded = make(map[*matching.Upload]handin.HandIn)
+	for i, u := range c.matching.Uploads {
+		c.uploaded[u] = c.HandIns[i]
+	}
+	c.matching.Discard()
+	c.HandIns = nil
+	for _, u := range c.matching.Uploads {
+		c.HandIns = append(c.HandIns, c.uploaded[u])
+	}
+	for _, u := range c.matching.Discarded {
+		c.discarded = append(c.discarded, c.uploaded[u])
+		c.leftOut = append(c.leftOut, fmt.Sprintf("%s, because %s", c.uploaded[u].Where(), u.WhyDiscarded()))
+	}
+	return unused
+}
+
+// reviewUploads tells the matching what the uploads contain. dated holds the graded ones after they were read. If
+// areRead is false, they weren't read because git has no sandbox.
+func (c *Class) reviewUploads(lab *marks.Lab, dated []handin.HandIn, areRead bool) {
+	now := time.Now()
+	for _, u := range slices.Concat(c.matching.Uploads, c.matching.Discarded) {
+		found := c.uploaded[u]
+		earlier, isKnown := c.earlier.Versions[record.VersionKey(u.Name())]
+		var read handin.HandIn
+		switch {
+		case found.IsRepository() && (!areRead || c.Regrades != "" && isKnown): // a regrade ignores new commits
+			u.Version = earlier
+			u.IsBlank = areRead && u.IsContested && c.isBlank(found, lab)
+			continue
+		case u.Index < 0 || !areRead:
+			read = c.reader().Date(found, lab)
+		case c.clones[u.Index] != nil && c.Regrades == "":
+			read = c.clones[u.Index].head
+		default:
+			read = dated[u.Index]
+		}
+		u.IsBlank = u.IsContested && c.isBlank(found, lab)
+		u.Version = matching.Version{Contents: contentsOf(read), ListedAt: now}
+		if found.IsRepository() && read.History != nil {
+			u.From, u.Until = read.History.Since.At, read.History.Since.At
+		} else if !found.IsRepository() {
+			u.From, u.Until = timesOf(found)
+		}
+		// An earlier version of the grader stored only the digest of the graded files.
+		if was, isGraded := c.earlier.Submissions[found.ID]; !isKnown && isGraded && (was.Files == read.Digest || was.ByDeadline) {
+			u.ListedAt = c.earlierTime
+		}
+		u.Continue(earlier)
+	}
+	c.matching.Review(c.Roster.Saved(), now)
+}
+
+// contentsOf returns the value for [matching.Version.Contents], for an upload that has been read.
+func contentsOf(h handin.HandIn) string {
+	const unread = "unread " // with the name, because two unreadable uploads need not be equal
+	text := fmt.Sprintln(cmp.Or(h.Digest+h.Unopened.Upload, unread+h.Student), h.Misplaced)
+	return fmt.Sprintf("%.8x", sha256.Sum256([]byte(text)))
+}
+
+// isBlank reports whether an upload is known to contain no work on the lab.
+func (c *Class) isBlank(h handin.HandIn, lab *marks.Lab) bool {
+	sub, err := c.reader().Read(h, lab)
+	if trouble := new(marks.Trouble); errors.As(err, &trouble) && trouble.IsKind(marks.Mistake) {
+		err = nil
+	}
+	stubs, stubsErr := c.course.StubsOf(lab)
+	if err != nil || stubsErr != nil || sub.Unopened.Why != "" || sub.Misplaced != nil {
+		return false
+	}
+	for name, text := range lab.FilesOf(lab, sub.Files) {
+		if !stubtext.Untouched(text, stubs[name]) {
+			return false
+		}
+	}
+	return true
+}
+
+// timesOf returns the period in which an upload's work was last changed, or zeros. In a folder, the newest file may be
+// work too, but only the .go files are sure to be.
+func timesOf(h handin.HandIn) (from, until time.Time) {
+	if len(h.Inside) > 0 {
+		at := cmp.Or(h.At, h.Uploaded())
+		return at, at
+	}
+	root, _ := filepath.EvalSymlinks(h.Path) // the walk reports the error
+	err := filepath.WalkDir(root, func(path string, e fs.DirEntry, err error) error {
+		if err != nil {
+			return err
+		}
+		isHidden := path != root && strings.HasPrefix(e.Name(), ".")
+		if isHidden && e.IsDir() {
+			return fs.SkipDir
+		}
+		if isHidden || !e.Type().IsRegular() {
+			return nil
+		}
+		info, err := e.Info()
+		if err != nil {
+			return err
+		}
+		if info.ModTime().After(until) {
+			until = info.ModTime()
+		}
+		if info.ModTime().After(from) && filepath.Ext(path) == ".go" {
+			from = info.ModTime()
+		}
+		return nil
+	})
+	const firstZipYear = 1980 // unpacking gives this year to files without a time
+	if from = cmp.Or(from, until); err != nil || from.Year() <= firstZipYear {
+		return time.Time{}, time.Time{}
+	}
+	return from, until
+}
+
+// aboutUncovered returns a warning for each upload that may be a student's work, although the roster says otherwise. A
+// grading leaves out the uploads that hold a grade, because it lists the holds at its end.
+func (c *Class) aboutUncovered() (warnings []string) {
+	for _, p := range c.matching.Places {
+		for _, u := range p.Candidates {
+			switch holds := slices.Contains(p.Uncovered, u); {
+			case holds && c.DryRun:
+				warnings = append(warnings, say.Plain(fmt.Sprintf("the grade of %s will be held, because %q may be their "+
+					"newest work. To grade it, enter that name in the roster's hand_in column", p.Student, u.Name())))
+			case !holds && p.Row.HasNone() && !slices.Contains(p.Decision.Covered, u.Key()):
+				warnings = append(warnings, say.Plain(fmt.Sprintf("line %d of the roster says that %s submitted nothing, "+
+					"but %q may be theirs. If so, enter that name in the hand_in column", p.Row.Line, p.Student, u.Name())))
+			}
+		}
+	}
+	return warnings
+}
