@@ -73,6 +73,8 @@ func TestWhoIsBlamedForABuildError(t *testing.T) {
 	const heading = "# distlabs/grader/hidden/lab1-clocks.test\n"
 	for output, isStudents := range map[string]bool{
 		"lab1-clocks/lamport.go:3:1: syntax error":                               true,
+		"lab1-clocks/lamport.test.go:3:16: undefined: missing":                   true,
+		"./my.test-2.go:3:16: undefined: missing":                                true,
 		"found packages clocks (a.go) and main (b.go)":                           true,
 		"distlabs/lab1-clocks.New: relocation target runtime.gone not defined":   true,
 		"too much data, last section SNOPTRBSS (3221329704, over 2e+09 bytes)":   true,
