@@ -11,7 +11,6 @@ import (
 	"strings"
 
 	"distlabs/grader/decision"
-	"distlabs/grader/disk"
 	"distlabs/grader/handin"
 	"distlabs/grader/internal/fileop"
 	"distlabs/grader/internal/journal"
@@ -22,7 +21,6 @@ import (
 	"distlabs/grader/report"
 	"distlabs/grader/say"
 	"distlabs/grader/trial"
-	"distlabs/labrpc/source"
 )
 
 // CorrectionOf returns the correction for a student, or nil if there is none.
@@ -55,13 +53,67 @@ func (s *Stored) Correct(ctx context.Context, student *marks.Grade,
 	if err != nil {
 		return err
 	}
+	rec, err := ReadRecord(s.course, s.Out)
+	if err != nil {
+		return err
+	}
+	unopened := rec.Submissions[record.Key(student)].Unopened
+	if by != nil {
+		by.Of += unopened.Upload // the staff know only of the work that the report has told them about
+	}
 	_, err = grading.Grade(ctx, []handin.HandIn{h}, func(again *marks.Grade) error {
 		if ctx.Err() != nil {
 			return context.Canceled
 		}
+		if by != nil {
+			if err := checkAccepted(student, again, by, unopened); err != nil {
+				return err
+			}
+		}
 		return s.replace(student, again, by, copied)
 	})
 	return err
+}
+
+// checkAccepted returns an error if the grader rejects a corrected copy, because a slip by the staff must not cost the
+// student any points. It allows errors if the copy still earns more, and in unopened work that earns no less, since the
+// student may have made them.
+func checkAccepted(old, again *marks.Grade, by *decision.Correction, unopened handin.Unopened) error {
+	var problems []string
+	if t := again.Trouble; t != nil {
+		problems = append([]string{t.Text}, t.Lines...)
+	}
+	for _, r := range again.Refused() {
+		isThisFile := func(name string) bool { return filepath.Base(name) == filepath.Base(r.Path) }
+		wasRefused := slices.ContainsFunc(old.Refused(), func(was marks.Refused) bool { return isThisFile(was.Path) })
+		if !wasRefused || slices.ContainsFunc(by.Files, isThisFile) {
+			problems = slices.Concat(problems, []string{filepath.Base(r.Path) + " was rejected"}, r.Lines)
+		}
+	}
+	gain := earnedPoints(again) - earnedPoints(old)
+	wasRun := again.Trouble == nil || again.Trouble.Cause != marks.CauseIngest
+	if problems == nil || gain > 0 || gain == 0 && wasRun && unopened.Why != "" && !unopened.IfRejected {
+		return nil
+	}
+	for i, line := range problems {
+		problems[i] = "  " + say.Plain(line)
+	}
+	advice := "Fix the files, and rerun the command"
+	if unopened.Why != "" {
+		advice += ". If the student made these errors, keep the current points with override -replace"
+	}
+	return fmt.Errorf("the corrected submission can't be graded:\n%s\nThe report is unchanged. %s", strings.Join(problems, "\n"), advice)
+}
+
+// earnedPoints returns the points of a result's tests, before any override or deduction.
+func earnedPoints(g *marks.Grade) (points int) {
+	g.EachTest(func(t marks.TestScore) {
+		if t.ByHand != nil {
+			t.Points = t.ByHand.Was
+		}
+		points += t.Points
+	})
+	return points
 }
 
 // corrected returns the submission to grade for a student. Unless by is nil, it writes the corrected copy into a
@@ -134,12 +186,12 @@ func (s *Stored) ownFiles(c *Class, student *marks.Grade) (handin.HandIn, error)
 		commit = cmp.Or(commit, earlier.Commit) // the copy has none
 	}
 	graded := rec.Submissions[record.Key(student)].Files
-	found, _, _ := handin.Discover(s.Paths, s.Lab.Dirs()) // they may be gone
-	if i := IndexOf(found, student); i >= 0 {
-		h := found[i]
+	if h, isFound := s.SubmissionOf(student, s.Lab); isFound {
 		h.Revision.Name = cmp.Or(commit, s.Revision)
-		if graded == "" || c.reader().Date(h, s.Lab).Digest == graded {
-			return h, nil
+		for _, h := range []handin.HandIn{h, h.ByFileTimes()} { // an older grader may have chosen other versions
+			if graded == "" || c.reader().Date(h, s.Lab).Digest == graded {
+				return h, nil
+			}
 		}
 	}
 	h := handin.At(storedCode(s.Out, student))
@@ -191,6 +243,11 @@ func (s *Stored) replace(old, again *marks.Grade, by *decision.Correction, copie
 	pages, err := kept.Pages(s.course, s.Lab)
 	if err != nil {
 		return err
+	}
+	if pages.Record != nil {
+		facts := pages.Record.Submissions[record.Key(old)]
+		facts.Unopened.IsNew = false // it is now older than any correction
+		pages.Record.Submissions[record.Key(old)] = facts
 	}
 	err = changeReport(s.Out, func(ch *journal.Change) error {
 		grades, err := report.ReadGrades(s.Out) // another command may have changed them
@@ -252,63 +309,6 @@ func (s *Stored) replace(old, again *marks.Grade, by *decision.Correction, copie
 	return nil
 }
 
-// copy writes a submission with corrected files into a folder. It records their names, the lines that differ, and
-// the hash of the student's own files.
-func (c *Class) copy(own handin.HandIn, files []string, to string, by *decision.Correction) error {
-	sub, err := c.readOwn(own)
-	if err != nil {
-		return err
-	}
-	all := make(map[string][]byte)
-	for name, text := range sub.Files {
-		place, err := c.Lab.Place(name)
-		if err != nil {
-			return err
-		}
-		all[place] = text
-	}
-	for _, path := range files {
-		text, err := os.ReadFile(path)
-		if err != nil {
-			return err
-		}
-		name := filepath.Base(path)
-		if dir := filepath.Base(filepath.Dir(path)); slices.Contains(c.Lab.On, dir) {
-			name = dir + "/" + name
-		}
-		place, err := c.Lab.Place(name)
-		if err != nil {
-			return err
-		}
-		if _, err := os.Stat(c.course.Path(place)); all[place] == nil && err != nil {
-			if filepath.Ext(name) != ".go" {
-				return fmt.Errorf("cannot add %s to the submission: its name must end in .go", path)
-			}
-			if why := source.Excluded(name, text); why != "" {
-				return fmt.Errorf("cannot add %s to the submission: %s", path, why)
-			}
-			by.Added = append(by.Added, name)
-			by.Changed = append(by.Changed, name+" is a new file")
-		}
-		by.Changed = append(by.Changed, decision.Changes(name, all[place], text)...)
-		all[place] = text
-		by.Files = append(by.Files, name)
-	}
-	// A new file may take the place of a missing stub. Reading the copy restores the stubs that are still needed.
-	for _, name := range sub.StandIns {
-		if place, err := c.Lab.Place(name); err == nil && by.Added != nil && !slices.Contains(by.Files, name) {
-			delete(all, place)
-		}
-	}
-	by.Of = versionOf(sub)
-	return disk.WriteAll(to, all)
-}
-
-// versionOf returns the value for [decision.Correction.Of]. The graded files alone can't tell two refused uploads apart.
-func versionOf(sub *handin.Submission) string {
-	return sub.Digest() + sub.Unopened.Upload
-}
-
 // readOwn reads a submission that may have mistakes.
 func (c *Class) readOwn(h handin.HandIn) (*handin.Submission, error) {
 	sub, err := c.reader().Read(h, c.Lab)
@@ -316,55 +316,6 @@ func (c *Class) readOwn(h handin.HandIn) (*handin.Submission, error) {
 		return sub, nil
 	}
 	return sub, err
-}
-
-// correct replaces submissions by their corrected copies. If the student has submitted other files since, the copy does
-// not count, and outdated contains a sentence about it.
-func (c *Class) correct(all []decision.Correction) (outdated []string, err error) {
-	for _, by := range all {
-		i := slices.IndexFunc(c.HandIns, func(h handin.HandIn) bool { return h.ID == by.ID })
-		if i < 0 {
-			outdated = append(outdated, fmt.Sprintf("the corrected copy for %s, whose submission is not in the export", by.Student))
-			continue
-		}
-		versions := c.HandIns[i : i+1]
-		if r := c.repositories[by.ID]; r != nil {
-			versions = r.versions
-		}
-		j, err := c.correctedVersion(versions, by)
-		if err != nil {
-			return nil, err
-		}
-		if j < 0 {
-			outdated = append(outdated, lapsed(by))
-			continue
-		}
-		if err := c.checkCopy(versions[j], by); err != nil {
-			return nil, err
-		}
-		if versions[j], err = c.copied(versions[j], filepath.Join(c.Out, filepath.FromSlash(by.Copy))); err != nil {
-			return nil, err
-		}
-		c.corrections[by.ID] = by
-	}
-	return outdated, nil
-}
-
-// correctedVersion returns the index of the version that a correction was made for, or -1.
-func (c *Class) correctedVersion(versions []handin.HandIn, by decision.Correction) (int, error) {
-	for i, h := range slices.Backward(versions) {
-		sub, err := c.readOwn(h)
-		if err != nil || by.Of == versionOf(sub) || by.Of == sub.Digest() || by.Of == "" && !h.At.After(by.When) {
-			return i, err
-		}
-	}
-	return -1, nil
-}
-
-// lapsed returns the sentence about a correction that no longer counts.
-func lapsed(by decision.Correction) string {
-	return fmt.Sprintf("the corrected copy of %s for %s (%s), because the student has since resubmitted. The new "+
-		"files are graded instead; correct them again if necessary", strings.Join(by.Files, ", "), by.Student, by.Reason)
 }
 
 // copied returns the corrected copy of a submission in a folder.

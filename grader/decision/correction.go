@@ -20,13 +20,17 @@ type Correction struct {
 	Copy    string    `json:"copy"`             // the folder with the whole submission, relative to the report
 	Files   []string  `json:"files"`            // the names of the corrected files
 	Added   []string  `json:"added,omitempty"`  // the Files that neither the submission nor the stubs had
-	Of      string    `json:"of,omitempty"`     // a hash of the student's own files; "" in old reports
+	Of      string    `json:"of,omitempty"`     // a hash of the student's own files, then of any unopened work; "" in old reports
 	Commit  string    `json:"commit,omitempty"` // the commit with the student's own files, if there is one
 	Deduct  int       `json:"deduct"`           // the deduction, in points
 	Reason  string    `json:"reason"`
 	By      string    `json:"by"`
 	When    time.Time `json:"when"`
 	Changed []string  `json:"changed,omitempty"` // see [marks.Corrected]
+
+	// Upload is the checksum of everything that the student had submitted, or "unknown". It is empty up to version 0.18,
+	// in which Of didn't account for archives beside other work.
+	Upload string `json:"upload,omitempty"`
 }
 
 // CorrectionsFile is the file that stores the corrections, in the folder of a report.

@@ -42,3 +42,15 @@ func Attempts(all []HandIn) (warnings []string) {
 	}
 	return warnings
 }
+
+// areAttempts reports whether some names differ only in their versions, like "Version 1" and "Version 2", or "lab1.zip"
+// and "lab1-fixed.zip".
+func areAttempts(names []string) bool {
+	bases := make(map[string]bool)
+	for _, name := range names {
+		if m := attempt.FindStringSubmatch("the " + stem(name)); m != nil { // the whole name may be a version
+			bases[strings.ToLower(m[1])] = true
+		}
+	}
+	return len(bases) == 1
+}

@@ -1,6 +1,7 @@
 package handin
 
 import (
+	"errors"
 	"fmt"
 	"io/fs"
 	"os"
@@ -69,6 +70,57 @@ func isClass(dir string, labs []string) bool {
 	clones := slices.DeleteFunc(slices.Clone(all), func(name string) bool { return gitDir(l.where(name)) == "" })
 	filesIn := func(name string) []string { return goFiles(l.where(name)) }
 	return len(clones) > 1 || repeats(all, labs, filesIn) && !holdsLabs(dir, labs)
+}
+
+// leadsToClass reports whether a folder contains a class, directly or below folders with a single child. It returns an
+// error if the class is in an unknown layout.
+func leadsToClass(dir string, labs []string) (bool, error) {
+	for depth := range maxWrappers {
+		l, err := listFolder(dir)
+		if err != nil || gitDir(dir) != "" || holdsVersions(dir) {
+			return false, nil // reading it as a submission will report the error
+		}
+		if isHandIn(dir, labs) {
+			return false, errors.Join(flatClass(l), strayClass(l, labs))
+		}
+		archives := len(l.archives())
+		if len(l.dirs) != 1 || archives > 0 {
+			// Archives that can't be opened repeat no names, but a lone student rarely has so many, or so far down.
+			hasUploads := archives > 2 || archives > 1 && depth > 0
+			return isClass(dir, labs) || hasUploads && !holdsLabs(dir, labs), nil
+		}
+		dir = l.where(l.dirs[0])
+	}
+	return false, nil
+}
+
+// versionFolder matches the name of a folder in which a platform keeps one of a student's attempts.
+var versionFolder = regexp.MustCompile(`(?i)^(v|version|attempt|versuch|revision)[ _-]?\d{1,2}$`)
+
+// holdsVersions reports whether a folder has only numbered attempts, which can't be different students.
+func holdsVersions(dir string) bool {
+	l, err := listFolder(dir)
+	isOther := func(name string) bool { return !versionFolder.MatchString(name) }
+	return err == nil && len(l.dirs) > 0 && len(l.archives()) == 0 && !slices.ContainsFunc(l.dirs, isOther)
+}
+
+// areGroups reports whether most of a folder's n entries are groups of students, such as sections. classes lists the
+// entries that contain several submissions. Those may also be students with several attempts, but a student has only a
+// few attempts, and a group usually has more students than there are groups.
+func areGroups(classes []string, n int) bool {
+	const fewAttempts = 4
+	groups := 0
+	for _, dir := range classes {
+		l, err := listFolder(dir)
+		if err != nil {
+			continue
+		}
+		names := slices.Concat(l.dirs, l.archives())
+		if len(names) >= min(n, fewAttempts+1) && !areAttempts(names) {
+			groups++
+		}
+	}
+	return groups > 1 && 2*groups > n
 }
 
 // goFiles returns the paths of the .go files in a folder or an archive, and in the archives of a

@@ -38,15 +38,17 @@ func gitDir(dir string) string {
 }
 
 // readClone reads the files of the labs in a clone and compares them with the last commit.
-func readClone(box sandbox.Sandbox, labs []string, dir string) (*Tree, *Commit, error) {
+func (h HandIn) readClone(box sandbox.Sandbox, dir string) (*Tree, *Commit, error) {
+	labs := h.labs
 	var commit *Commit
+	var files []gitFile
 	ids := make(map[string]string) // of the .go files in the commit
 	folders := make(map[string]bool)
 	unread := inRepository(box, gitDir(dir), func(g *git) (err error) {
 		if commit, err = g.find(Revision{}); err != nil {
 			return err
 		}
-		files, err := g.files(commit)
+		files, err = g.files(commit)
 		for _, f := range files {
 			if f.mode == fs.ModeIrregular {
 				folders[inside(f.name)] = true
@@ -61,7 +63,7 @@ func readClone(box sandbox.Sandbox, labs []string, dir string) (*Tree, *Commit, 
 	}
 	if unread == nil && isEmpty(dir) {
 		// It was cloned without a checkout, for example because the server's HEAD names no branch.
-		return readRepository(box, labs, gitDir(dir), Revision{})
+		return h.readRepository(box, gitDir(dir), Revision{})
 	}
 	tree := newTree(0)
 	if len(ids) > 0 {
@@ -72,11 +74,15 @@ func readClone(box sandbox.Sandbox, labs []string, dir string) (*Tree, *Commit, 
 		return nil, nil, err
 	}
 	tree.git = gitDir(dir)
+	tree.blobIDs = blobIDsOf(files)
 	committed := func(name string) bool {
 		text, id := tree.Go[name], ids[name]
 		return id == blobID(text, id) || id == blobID(withLF(text), id) || id == blobID(pointerTo(text), id)
 	}
 	if unread == nil {
+		for _, archive := range tree.packed {
+			archive.at = time.Time{} // it shows only when git wrote the file
+		}
 		tree.changed = func(name string) time.Time {
 			if f := tree.files[name]; f != nil && !committed(name) {
 				return f.at
@@ -90,7 +96,7 @@ func readClone(box sandbox.Sandbox, labs []string, dir string) (*Tree, *Commit, 
 		}
 	}
 	if err = tree.unpackOnly(labs); err == nil {
-		err = tree.load(labs)
+		err = tree.load(labs, h.course)
 	}
 	if unread != nil && !IsMistake(unread) && err == nil && len(tree.Go) == 0 {
 		return nil, nil, unread // the work may be in the repository
@@ -103,7 +109,7 @@ func readClone(box sandbox.Sandbox, labs []string, dir string) (*Tree, *Commit, 
 	lacksLab := len(tree.Go) == 0 || slices.ContainsFunc(slices.Collect(maps.Keys(tree.Go)), isFromAnotherLab)
 	if lacksLab && slices.ContainsFunc(slices.Collect(maps.Keys(ids)), inLabFolder) {
 		// The checkout is sparse or incomplete.
-		return readRepository(box, labs, gitDir(dir), Revision{})
+		return h.readRepository(box, gitDir(dir), Revision{})
 	}
 	for name := range tree.Go {
 		if !committed(name) {
@@ -120,7 +126,7 @@ func readClone(box sandbox.Sandbox, labs []string, dir string) (*Tree, *Commit, 
 	}
 	if isSparse && !hasChanges && commit.Uncommitted != nil {
 		// The checkout omits the files. The student has not deleted them.
-		return readRepository(box, labs, gitDir(dir), Revision{})
+		return h.readRepository(box, gitDir(dir), Revision{})
 	}
 	slices.Sort(commit.Uncommitted)
 	return tree, commit, err

@@ -108,7 +108,7 @@ func TestCommitsAreFoundAlongTheBranch(t *testing.T) {
 	t.Setenv("GIT_COMMITTER_DATE", "2026-11-09T12:00:00Z")
 	w.Git("merge", "-q", "-m", "merge", "side")
 	before := time.Date(2026, 11, 5, 0, 0, 0, 0, time.UTC)
-	_, commit, err := readRepository(nil, nil, filepath.Join(w.Dir, ".git"), Revision{Before: before})
+	_, commit, err := HandIn{}.readRepository(nil, filepath.Join(w.Dir, ".git"), Revision{Before: before})
 	require.NoError(t, err)
 	require.Equal(t, want, commit.ID)
 }

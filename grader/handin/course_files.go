@@ -3,9 +3,12 @@ package handin
 import (
 	"maps"
 	"path"
+	"regexp"
 	"slices"
 	"strings"
 
+	"distlabs/grader/internal/stubtext"
+	"distlabs/labrpc/course"
 	"distlabs/labrpc/source"
 )
 
@@ -65,4 +68,53 @@ func (t *Tree) inCourse(name string) string {
 		}
 	}
 	return ""
+}
+
+// expected describes the files that the course puts into the labs' folders. See [HandIn.WithStubs].
+type expected struct {
+	stubs       map[string][]byte
+	given       []string
+	byFileTimes bool // see HandIn.ByFileTimes
+}
+
+func (e expected) isStub(text []byte) bool {
+	for _, stub := range e.stubs {
+		if stubtext.Untouched(text, stub) {
+			return true
+		}
+	}
+	return false
+}
+
+// noteRoot adds the folder that a file shows to be a copy of the course, if any, to t.roots.
+func (t *Tree) noteRoot(name string) {
+	if dir := path.Dir(name); path.Base(name) == ModuleFile {
+		t.roots[dir] = true
+	} else if path.Ext(name) == ".go" && course.IsLab(path.Base(dir)) {
+		t.roots[path.Dir(dir)] = true
+	}
+}
+
+// courseFolder matches the folders in a copy of the course that contain nothing of the student's.
+var courseFolder = regexp.MustCompile(`^(handouts|labgob|labrpc|out|reference|schedules|site|` +
+	`lab\d+-[^/]+/(\w+api|\w+test|internal|live|testdata))/`)
+
+// isFromCourse reports whether a file came with a release, or was written by the lab command.
+func (f *file) isFromCourse() bool {
+	for root := path.Dir(f.name); ; root = path.Dir(root) {
+		if f.tree.roots[root] && courseFolder.MatchString(strings.TrimPrefix(f.name, root+"/")) {
+			return true
+		}
+		if root == path.Dir(root) {
+			return false
+		}
+	}
+}
+
+// isInOtherLab reports whether a file is in the folder of a lab that isn't among labs. Only the numbers are compared,
+// because a student may call a folder lab1-final.
+func (f *file) isInOtherLab(labs []string) bool {
+	dir := path.Base(path.Dir(f.name))
+	number, _, _ := strings.Cut(dir, "-")
+	return course.IsLab(dir) && !slices.ContainsFunc(labs, func(lab string) bool { return strings.HasPrefix(lab, number+"-") })
 }

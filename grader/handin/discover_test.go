@@ -219,3 +219,5 @@ func TestLinksInAFolderAreLeftOut(t *testing.T) {
 	require.Len(t, tree.Go, 1)
 	require.Equal(t, []LeftOut{{"link.go", "a link"}}, tree.LeftOut)
 }
+
+func readTree(labs []string, from string) (*Tree, error) { return At(from).For(labs).readTree() }

@@ -27,8 +27,8 @@ type Member struct {
 // other listings.
 var forms = []func(*listing) (*export, error){gradescopeExport, canvasExport, moodleExport}
 
-// maxWrappers is the number of folders that may be around an export.
-const maxWrappers = 4
+// maxWrappers is the number of folders that may be around an export or a class.
+const maxWrappers = 10
 
 // exported returns the submissions of an export: the downloaded archive, the unpacked folder,
 // or either of them packed again or with folders around it. It returns nil for everything else.

@@ -7,6 +7,8 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"distlabs/labrpc/source"
 )
 
 // A kind is a kind of archive. An archive is recognised by its content, because people and
@@ -75,6 +77,31 @@ func isDocument(name string) bool {
 	}
 	return slices.Contains(endings, strings.ToLower(filepath.Ext(name)))
 }
+
+// isHarmless reports whether a name belongs to a document or a profile, whose contents may look like an archive's.
+func isHarmless(name string) bool {
+	hasEnding := func(ending string) bool { return strings.HasSuffix(strings.ToLower(name), ending) }
+	return isDocument(name) || slices.ContainsFunc([]string{".prof", ".pprof", ".profile", ".pb.gz"}, hasEnding)
+}
+
+// beginsArchive reports whether data is the beginning of an archive. Profiles and logs are often compressed too, so a
+// compressed file counts only if it contains an archive or Go code, or is damaged.
+func beginsArchive(name string, data []byte) bool {
+	k := kindOf("", data)
+	if k == nil {
+		return false
+	}
+	var contents []byte
+	r, end, err := k.decompress(bytes.NewReader(data))
+	defer end()
+	if err == nil {
+		contents, err = io.ReadAll(io.LimitReader(r, headSize))
+	}
+	return kindOf("", contents) != nil || source.PackageName(contents) != "" || err != nil && !isHarmless(name)
+}
+
+// headSize is enough to find the package clause below a file's comments.
+const headSize = 16 << 10
 
 func isArchive(path string) bool {
 	if !isFile(path) || isDocument(path) {

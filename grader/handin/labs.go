@@ -59,7 +59,9 @@ func (t *Tree) labFolders(labs []string) map[string]string {
 }
 
 // load reads the .go files of the labs, and leaves out all others. Without labs it reads all files.
-func (t *Tree) load(labs []string) error {
+func (t *Tree) load(labs []string, course expected) error {
+	t.course = course
+	t.chosen = make(map[string]*file)
 	t.Labs = t.labFolders(labs)
 	t.sortByPackage(labs)
 	t.Go = make(map[string][]byte)
@@ -106,6 +108,7 @@ func (t *Tree) load(labs []string) error {
 			return refusalf("%s is larger than %d MB", say.Plain(name), maxFile>>20)
 		}
 		t.Go[name] = f.text
+		t.chosen[name] = f
 	}
 	t.loadCourseFiles()
 	return nil

@@ -174,7 +174,7 @@ func (l *listing) inner() *listing {
 // nested lists a .zip inside the listed .zip. It returns nil if the file is too large, or isn't a readable .zip.
 func (l *listing) nested(name string) *listing {
 	f := l.file(name)
-	from, size, err := packed{open: f.open, size: f.size}.contents()
+	from, size, err := packed{open: f.open, file: f}.contents()
 	if err != nil {
 		return nil
 	}

@@ -19,8 +19,7 @@ import (
 type packed struct {
 	name string
 	open opener // nil if it may not be unpacked, or cannot be read any more
-	size int64  // see file
-	disk string
+	*file
 }
 
 func textOf(text []byte) opener {
@@ -38,7 +37,7 @@ func (p packed) list(labs []string, depth int) (tree *Tree, err error) {
 		err = errEmptyFile
 	}
 	if err == nil {
-		tree, err = openArchive(labs, p.name, from, size, depth+1)
+		tree, err = openArchive(labs, p.file, from, size, depth+1)
 	}
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", say.Plain(p.name), err)
@@ -64,6 +63,15 @@ func (p packed) head() []byte {
 	return head
 }
 
+// hasArchiveContents reports whether the file is an archive, whatever its name is.
+func (p packed) hasArchiveContents() bool {
+	if kindOf("", p.head()) == nil {
+		return false
+	}
+	data, _ := readAll(p.open, maxFile)
+	return beginsArchive(p.name, data)
+}
+
 // unpackOnly replaces the tree by the archives in it if it has no .go file: students pack archives again, and
 // Moodle creates a folder around each file.
 func (t *Tree) unpackOnly(labs []string) error {
@@ -87,6 +95,7 @@ func (t *Tree) unpackOnly(labs []string) error {
 	t.modules = inner.modules
 	t.fetches = inner.fetches
 	t.packed = inner.packed
+	t.others = inner.others
 	return nil
 }
 
@@ -117,7 +126,7 @@ func unpackAll(parts []part, labs []string) (*Tree, error) {
 			if k := kindOf(archive.name, archive.head()); k != nil && k.unread != "" {
 				unread = fmt.Errorf("%s: %w", say.Plain(archive.name), k.refusal())
 				p.tree.leave(archive.name, k.refusal().Error())
-				p.tree.packed = append(p.tree.packed, packed{name: archive.name})
+				p.tree.packed = append(p.tree.packed, packed{name: archive.name, file: archive.file})
 				continue
 			}
 			inner, err := archive.list(labs, p.tree.depth)
@@ -156,6 +165,7 @@ func join(parts []part, labs []string) *Tree {
 	for _, p := range parts {
 		joined.LeftOut = append(joined.LeftOut, p.tree.LeftOut...)
 		joined.packed = append(joined.packed, p.tree.packed...)
+		joined.others = append(joined.others, p.tree.others...)
 		maps.Copy(joined.modules, p.tree.modules)
 		joined.fetches = append(joined.fetches, p.tree.fetches...)
 		for _, name := range slices.Sorted(maps.Keys(p.tree.files)) {
@@ -181,6 +191,9 @@ func join(parts []part, labs []string) *Tree {
 // place returns the path of a file among the files of other trees: in the folder of its lab, or without a
 // folder if all .go files of the tree are in the same one, which is not named after another lab.
 func (t *Tree) place(name string, labs []string) string {
+	if f := t.files[name]; f.isFromCourse() && fromTheCourse.MatchString(name) {
+		return name // it must not compete with the student's file
+	}
 	dirs := strings.Split(path.Dir(name), "/")
 	isLab := func(dir string) bool { return slices.Contains(labs, dir) || course.IsLab(dir) }
 	if i := slices.IndexFunc(dirs, isLab); i >= 0 {

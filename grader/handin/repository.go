@@ -64,13 +64,13 @@ type Revision struct {
 }
 
 // readRepository reads the files of the labs in a commit.
-func readRepository(box sandbox.Sandbox, labs []string, dir string, at Revision) (*Tree, *Commit, error) {
+func (h HandIn) readRepository(box sandbox.Sandbox, dir string, at Revision) (*Tree, *Commit, error) {
 	tree, commit, err := openCommit(box, dir, at)
 	if err == nil {
-		err = tree.unpackOnly(labs)
+		err = tree.unpackOnly(h.labs)
 	}
 	if err == nil {
-		err = tree.load(labs)
+		err = tree.load(h.labs, h.course)
 	}
 	return tree, commit, err
 }
@@ -89,6 +89,7 @@ func openCommit(box sandbox.Sandbox, dir string, at Revision) (tree *Tree, commi
 	}
 	tree = newTree(1) // so that only files with the names of archives are opened
 	tree.git = dir
+	tree.blobIDs = blobIDsOf(files)
 	tree.changed = func(name string) time.Time { return changedIn(box, dir, commit, name) }
 	all := make(map[*file]gitFile)
 	for _, in := range files {
@@ -296,6 +297,14 @@ func (g *git) files(commit *Commit) (all []gitFile, err error) {
 		all = append(all, f)
 	}
 	return all, err
+}
+
+func blobIDsOf(files []gitFile) map[string]string {
+	ids := make(map[string]string)
+	for _, f := range files {
+		ids[inside(f.name)] = f.id
+	}
+	return ids
 }
 
 // tooLarge is a placeholder for the text of a file that is refused because of its size.

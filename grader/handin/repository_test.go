@@ -40,7 +40,7 @@ func TestRepositoriesAtARevision(t *testing.T) {
 		{Revision{Before: day(2)}, first, "package toy // 1\n"},
 		{Revision{Name: "main", Before: day(4)}, second, "package toy // 2\n"},
 	} {
-		tree, commit, err := readRepository(nil, nil, dir, tc.at)
+		tree, commit, err := HandIn{}.readRepository(nil, dir, tc.at)
 		require.NoError(t, err)
 		require.Equal(t, tc.want, commit.ID)
 		require.Equal(t, tc.text, string(tree.Go["lab0-toy/counter.go"]))
@@ -58,12 +58,12 @@ func TestRepositoriesAtARevision(t *testing.T) {
 		{Name: "HEAD:lab0-toy"}: "the repository has no commit",
 		{Name: "other"}:         "the repository has no commit other",
 	} {
-		_, _, err := readRepository(nil, nil, dir, at)
+		_, _, err := HandIn{}.readRepository(nil, dir, at)
 		require.ErrorContains(t, err, want)
 	}
 	// HEAD names a branch that was never pushed, and there is only one other.
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "HEAD"), []byte("ref: refs/heads/master\n"), 0o644))
-	_, commit, err := readRepository(nil, nil, dir, Revision{})
+	_, commit, err := HandIn{}.readRepository(nil, dir, Revision{})
 	require.NoError(t, err)
 	require.Equal(t, second, commit.ID)
 }
@@ -101,7 +101,7 @@ func TestHostileRepositories(t *testing.T) {
 	require.FileExists(t, proof)
 	require.NoError(t, os.Remove(proof))
 
-	tree, _, err := readRepository(nil, nil, hostile, Revision{})
+	tree, _, err := HandIn{}.readRepository(nil, hostile, Revision{})
 	require.NoError(t, err)
 	require.Equal(t, "package toy\n", string(tree.Go["counter.go"]))
 	require.NoFileExists(t, proof)
@@ -113,7 +113,7 @@ func TestHostileRepositories(t *testing.T) {
 	for _, pack := range packs {
 		require.NoError(t, os.Remove(pack))
 	}
-	_, _, err = readRepository(nil, nil, hostile, Revision{})
+	_, _, err = HandIn{}.readRepository(nil, hostile, Revision{})
 	require.ErrorContains(t, err, "git cannot read it")
 	require.NotContains(t, err.Error(), hostile, "it contains no path of the grader's machine")
 	require.NoFileExists(t, proof)
@@ -138,7 +138,7 @@ func TestHostileRepositories(t *testing.T) {
 	} {
 		dir := w.Bare()
 		tc.spoil(w, dir)
-		_, _, err := readRepository(nil, nil, dir, Revision{})
+		_, _, err := HandIn{}.readRepository(nil, dir, Revision{})
 		require.ErrorContains(t, err, tc.want, name)
 	}
 }
@@ -235,7 +235,7 @@ func TestRepositoryBomb(t *testing.T) {
 	}
 	top, _, _ := strings.Cut(strings.TrimPrefix(line, "040000 tree "), "\t")
 	w.Git("update-ref", "refs/heads/main", w.Git("commit-tree", "-m", "bomb", top))
-	_, _, err := readRepository(nil, nil, w.Bare(), Revision{})
+	_, _, err := HandIn{}.readRepository(nil, w.Bare(), Revision{})
 	require.ErrorContains(t, err, "the repository")
 	require.Regexp(t, "contains more than 20000 files|could not read the repository within", err.Error())
 }

@@ -15,7 +15,6 @@ import (
 	"strings"
 
 	"distlabs/grader/internal/stubtext"
-	"distlabs/grader/say"
 	"distlabs/labrpc/source"
 )
 
@@ -24,31 +23,101 @@ import (
 type Unopened struct {
 	Why string `json:"why"`
 
-	// Upload identifies everything that was submitted, so that a decision about it doesn't apply to a later upload.
+	// Upload identifies the work, so that a decision about it doesn't apply to later work. It covers everything that was
+	// submitted, except in a repository, where it covers only the unopened files.
 	Upload string `json:"upload"`
+
+	// IfRejected is true if the work matters only in case the compiler or the linter rejects a graded file.
+	IfRejected bool `json:"if_rejected,omitempty"`
+
+	// IsNew is true if the work arrived after the staff had corrected the submission.
+	IsNew bool `json:"new,omitempty"`
+
+	names string // one on each line; a slice would keep values from being compared
+}
+
+// Names returns the base names of the unopened files. It returns nil for a refused submission, or a stored value.
+func (u Unopened) Names() []string {
+	return strings.FieldsFunc(u.names, func(r rune) bool { return r == '\n' })
 }
 
 // FindUnopened returns the work that reading the submission has missed. tree, commit and err are the results of
-// [HandIn.Read], or err is that of [Tree.DropVersions]. stubs holds the stubs that the student seems not to have replaced.
+// [HandIn.Read], or err is that of [Tree.DropVersions]. stubs holds the stubs that the student seems not to have replaced,
+// by their names in [Submission.Files].
 func (h HandIn) FindUnopened(tree *Tree, commit *Commit, err error, stubs map[string][]byte) Unopened {
-	var reasons []string
-	if errors.As(err, new(refusal)) {
-		reasons = []string{err.Error()}
-	} else if err == nil && len(stubs) > 0 {
-		reasons = append(tree.undecidedFolders(stubs), tree.archivesWithWork(stubs)...)
+	isCommit := commit != nil && commit.ID != ""
+	switch isRefused := errors.As(err, new(refusal)); {
+	case err == nil:
+	case !isRefused:
+		return Unopened{}
+	case !isCommit:
+		return Unopened{Why: err.Error(), Upload: h.Checksum()}
+	case tree == nil:
+		return Unopened{Why: err.Error(), Upload: commit.ID}
+	default:
+		return Unopened{Why: err.Error(), Upload: tree.digestOf(tree.possibleWork(h.labs))}
 	}
-	if reasons == nil {
+	found := newSearch(h, tree, isCommit, stubs).run()
+	if found == nil {
 		return Unopened{}
 	}
-	const most = 5
-	why := strings.Join(reasons[:min(len(reasons), most)], "; ")
-	if commit != nil && commit.ID != "" {
-		return Unopened{Why: why, Upload: commit.ID}
+	u := Unopened{IfRejected: true}
+	var reasons, paths, rivalSums []string
+	for _, work := range found {
+		u.IfRejected = u.IfRejected && work.ifRejected
+		u.names += filepath.Base(work.file.name) + "\n"
+		reasons = append(reasons, work.why)
+		paths = append(paths, work.file.outermost().name)
+		if slices.Contains(h.rivals, work.file.name) {
+			rivalSums = append(rivalSums, checksumsAt(work.file.name)...)
+		}
 	}
-	return Unopened{Why: why, Upload: h.uploadDigest()}
+	const most = 5
+	reasons = compact(reasons...)
+	u.Why = strings.Join(reasons[:min(len(reasons), most)], "; ")
+	if isCommit {
+		u.Upload = tree.digestOf(paths)
+	} else {
+		u.Upload = digestOfSums(append(h.checksums(), rivalSums...))
+	}
+	return u
 }
 
-// undecidedFolders describes the folders with work on the stubs' lab, if none of them was taken as the lab's folder.
+// outermost returns the outermost archive around a file, or else the file itself.
+func (f *file) outermost() *file {
+	for f.tree.in != nil {
+		f = f.tree.in
+	}
+	return f
+}
+
+// possibleWork returns the paths of a refused commit's files that could contain work on the labs.
+func (t *Tree) possibleWork(labs []string) (paths []string) {
+	for name := range t.blobIDs {
+		f := &file{name: name, tree: t}
+		isHidden := slices.ContainsFunc(strings.Split(name, "/"), ignored)
+		isCode := source.IsStudentFile(name) && !f.isInOtherLab(labs) && (t.Labs == nil || t.Labs[path.Dir(name)] != "")
+		if (isCode || packedName(name)) && !isHidden && !f.isFromCourse() {
+			paths = append(paths, name)
+		}
+	}
+	return paths
+}
+
+// digestOf returns a hash of some files in a clone or a commit.
+func (t *Tree) digestOf(paths []string) string {
+	var sums []string
+	for _, name := range compact(paths...) {
+		if id, isCommitted := t.blobIDs[name]; isCommitted {
+			sums = append(sums, id)
+		} else {
+			sums = append(sums, checksumsAt(filepath.Join(filepath.Dir(t.git), name))...)
+		}
+	}
+	return digestOfSums(sums)
+}
+
+// undecidedFolders returns the folders with work on the stubs' lab, if none of them was taken as the lab's folder.
 func (t *Tree) undecidedFolders(stubs map[string][]byte) []string {
 	pkg := packageOfStubs(stubs)
 	for name, text := range t.Go {
@@ -56,14 +125,7 @@ func (t *Tree) undecidedFolders(stubs map[string][]byte) []string {
 			return nil
 		}
 	}
-	var dirs []string
-	for _, dir := range t.foldersWithWork(stubs) {
-		dirs = append(dirs, say.Plain(dir))
-	}
-	if dirs == nil {
-		return nil
-	}
-	return []string{"the grader couldn't tell which folder to grade, but found work in " + strings.Join(dirs, ", ")}
+	return t.foldersWithWork(stubs)
 }
 
 // foldersWithWork returns the ungraded folders with a changed version of a stub, which may have another name.
@@ -93,32 +155,16 @@ func packageOfStubs(stubs map[string][]byte) string {
 	return ""
 }
 
-// archivesWithWork describes the archives that were left out, unless the grader can see that they have no work on the
-// stubs.
-func (t *Tree) archivesWithWork(stubs map[string][]byte) (reasons []string) {
-	for _, archive := range t.packed {
-		if archive.mayHaveWork(stubs) {
-			reasons = append(reasons, fmt.Sprintf("the archive %s wasn't unpacked", say.Plain(archive.name)))
-		}
-	}
-	return reasons
-}
-
-func (p packed) mayHaveWork(stubs map[string][]byte) bool {
-	if p.open == nil {
-		return true
-	}
-	inner, err := p.list(nil, maxDepth-1) // so that no archive inside it is unpacked
-	if err != nil {
-		return !errors.Is(err, errEmptyFile)
-	}
-	return len(inner.packed) > 0 || inner.byPackage() == nil || len(inner.foldersWithWork(stubs)) > 0
-}
-
-// uploadDigest returns a hash of the submitted files' sizes and checksums. A .zip stores both, so an export gives the same
+// Checksum returns a hash of the submitted files' sizes and checksums. A .zip stores both, so an export gives the same
 // hash whether or not it is unpacked.
-func (h HandIn) uploadDigest() string {
-	var sums []string
+func (h HandIn) Checksum() string { return digestOfSums(h.checksums()) }
+
+func digestOfSums(sums []string) string {
+	slices.Sort(sums)
+	return fmt.Sprintf("%.8x", sha256.Sum256([]byte(strings.Join(sums, "\n"))))
+}
+
+func (h HandIn) checksums() (sums []string) {
 	if len(h.Inside) == 0 {
 		sums = checksumsAt(h.Path)
 	}
@@ -134,8 +180,7 @@ func (h HandIn) uploadDigest() string {
 			}
 		}
 	}
-	slices.Sort(sums)
-	return fmt.Sprintf("%.8x", sha256.Sum256([]byte(strings.Join(sums, "\n"))))
+	return sums
 }
 
 // checksumsAt returns the size and checksum of a file, or of each file in a folder. It skips whatever it can't read, and

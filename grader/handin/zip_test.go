@@ -74,7 +74,7 @@ func TestTheDigestOfAnUpload(t *testing.T) {
 			for _, export := range []string{unpacked, zipped} {
 				found, _, err := Discover([]string{export}, toy)
 				require.NoError(t, err)
-				digests[found[0].uploadDigest()] = true
+				digests[found[0].Checksum()] = true
 			}
 		}
 		require.Len(t, digests, 2, name)

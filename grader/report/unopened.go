@@ -21,10 +21,17 @@ func (f gradeFacts) aboutUnopened() questions {
 	return questions{f.askAboutFiles(unopened, "unopened "+work.Upload, work.Why)}
 }
 
-// couldGainFrom reports whether a result lacks points, and has unopened work that the staff haven't dealt with.
+// couldGainFrom reports whether a result lacks points, and has unopened work that the staff haven't dealt with. A
+// corrected result with full points still counts, because they weren't earned by the student's newest work.
 func couldGainFrom(g *marks.Grade, work handin.Unopened) bool {
-	hasFullPoints := g.Points > 0 && g.Complete()
-	return work.Why != "" && !hasFullPoints && g.Corrected == nil && !allDecided(g)
+	isRejected := g.Trouble != nil || g.Refused() != nil
+	if work.Why == "" || work.IfRejected && !isRejected || allDecided(g) {
+		return false
+	}
+	if g.Corrected != nil {
+		return work.IsNew
+	}
+	return g.Points == 0 || !g.Complete()
 }
 
 // unpackedCommand returns the command that grades the files which the staff have taken out of a student's upload.

@@ -36,9 +36,9 @@ type correctCommand struct {
 }
 
 func (*correctCommand) Help() string {
-	return `Each FILE replaces the student's file with the same name, or is added if there is none. Put files from an
-earlier lab in a folder named after that lab, such as lab4-raft/raft.go, and choose the report with -r. The report
-shows the reason and the deduction.
+	return `Each FILE replaces the student's version of it, even if the names differ, or is added if there is none. To
+correct an earlier lab's file, such as lab4-raft/raft.go for lab 5, choose the report with -r. The report shows the
+reason and the deduction.
 
     grader correct ada fixed/raft.go -deduct 5 -reason 'a typo'`
 }

@@ -174,10 +174,9 @@ func (r *storedReport) hasGradedFiles(course *trial.Course) bool {
 	if err != nil {
 		return false
 	}
-	found, _, _ := handin.Discover(existing(r.kept.Paths), lab.Dirs()) // unreadable files prove nothing
-	i := class.IndexOf(found, r.grade)
+	h, isFound := r.kept.SubmissionOf(r.grade, lab)
 	graded := r.record.Submissions[record.Key(r.grade)].Files
-	return i >= 0 && !found[i].IsRepository() && graded != "" && course.Date(found[i], lab).Digest == graded
+	return isFound && !h.IsRepository() && graded != "" && course.Date(h, lab).Digest == graded
 }
 
 // An origin says where a result's files came from.

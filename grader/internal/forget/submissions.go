@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"distlabs/grader/class"
 	"distlabs/grader/disk"
 	"distlabs/grader/handin"
 	"distlabs/grader/internal/fetch"
@@ -106,10 +105,9 @@ func (f *eraser) addSubmissions(course *trial.Course, reports []*storedReport) {
 			if err != nil {
 				return nil
 			}
-			found, _, err := handin.Discover(existing(r.kept.Paths), lab.Dirs())
 			for _, g := range r.results {
-				if i := class.IndexOf(found, g); err == nil && i >= 0 && f.mayErase(course, found[i].Path) {
-					return &found[i]
+				if h, isFound := r.kept.SubmissionOf(g, lab); isFound && f.mayErase(course, h.Path) {
+					return &h
 				}
 			}
 			return nil

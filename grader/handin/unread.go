@@ -1,0 +1,411 @@
+package handin
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"io"
+	"maps"
+	"os"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"distlabs/grader/internal/charset"
+	"distlabs/grader/internal/stubtext"
+	"distlabs/grader/say"
+	"distlabs/labrpc/course"
+	"distlabs/labrpc/source"
+)
+
+// The files that weren't graded may contain better work than those that were. A search looks into them, and reports each
+// one unless it can see that there is no such work. It never changes which files are graded.
+
+// A finding is a file with unread work.
+type finding struct {
+	file       *file
+	why        string
+	ifRejected bool // see Unopened.IfRejected
+}
+
+// A code is a .go file, as far as a search needs to compare it with others.
+type code struct {
+	version
+	pkg      string
+	declared []string
+}
+
+func codeOf(f *file, name string, text []byte) code {
+	copied := *f // the text of a renamed file isn't in its tree
+	copied.text = text
+	return code{version{&copied, name}, source.PackageName(text), source.Declared(text)}
+}
+
+// isVersionOf reports whether two files can't both be part of one program. One of them may have a wrong package line.
+func (c code) isVersionOf(other code) bool {
+	hasSameName := path.Base(c.name) == path.Base(other.name)
+	overlaps := slices.ContainsFunc(c.declared, func(name string) bool { return slices.Contains(other.declared, name) })
+	if c.pkg == other.pkg {
+		return hasSameName || overlaps
+	}
+	return hasSameName && overlaps && (c.pkg == "" || c.pkg == "main")
+}
+
+// A search looks for unread work in one submission.
+type search struct {
+	handIn HandIn
+	tree   *Tree
+
+	// In a repository, files beside the work are backups, because students submit by committing the .go files.
+	isCommit bool
+
+	stubs     []code
+	unwritten []code // the stubs that the student hasn't replaced
+	written   []code // the graded files that aren't stubs
+
+	archivesLeft int // how many more may be opened
+}
+
+func newSearch(h HandIn, tree *Tree, isCommit bool, unwritten map[string][]byte) *search {
+	s := &search{handIn: h, tree: tree, isCommit: isCommit, archivesLeft: maxPacked}
+	for _, name := range slices.Sorted(maps.Keys(unwritten)) {
+		s.unwritten = append(s.unwritten, codeOf(new(file), name, unwritten[name]))
+	}
+	s.stubs = slices.Clone(s.unwritten)
+	for name, stub := range h.course.stubs {
+		s.stubs = append(s.stubs, codeOf(new(file), name, stub))
+	}
+	for name, text := range tree.Go {
+		if source.Excluded(name, text) == "" && !s.isProvided(name, text) {
+			s.written = append(s.written, codeOf(tree.chosen[name], name, text))
+		}
+	}
+	return s
+}
+
+func (s *search) run() []finding {
+	found := slices.Concat(s.inUndecidedFolders(), s.inOtherVersions(), s.inOtherFiles(s.tree))
+	if !s.isCommit {
+		found = append(found, s.inRivals()...)
+	}
+	return found
+}
+
+// isProvided reports whether a file is a stub, a test, or another file that the course puts into a lab's folder.
+func (s *search) isProvided(name string, text []byte) bool {
+	return strings.HasSuffix(name, "_test.go") || slices.Contains(s.handIn.course.given, path.Base(name)) ||
+		slices.ContainsFunc(s.stubs, func(stub code) bool { return stubtext.Untouched(text, stub.text) })
+}
+
+// isOtherWork reports whether a file has code for one of the labs that is in none of the graded files.
+func (s *search) isOtherWork(c code) bool {
+	isSameLab := func(stub code) bool { return c.pkg == stub.pkg || c.isVersionOf(stub) }
+	isSame := func(graded code) bool { return stubtext.Untouched(c.text, graded.text) }
+	return slices.ContainsFunc(s.stubs, isSameLab) && !s.isProvided(c.name, c.text) && !slices.ContainsFunc(s.written, isSame)
+}
+
+func (s *search) fillsStub(c code) bool {
+	return slices.ContainsFunc(s.unwritten, c.isVersionOf) && s.isOtherWork(c)
+}
+
+// mayBeNewer reports whether a file has other work that isn't known to be older than the graded version.
+func (s *search) mayBeNewer(c code) bool {
+	graded := slices.DeleteFunc(slices.Clone(s.written), func(other code) bool { return !c.isVersionOf(other) })
+	if len(graded) == 0 {
+		graded = s.written
+	}
+	return s.isOtherWork(c) && !s.isOlder(c.file, graded)
+}
+
+func (s *search) couldCount(c code) bool { return s.fillsStub(c) || !s.isCommit && s.mayBeNewer(c) }
+
+// isOlder reports whether there are graded files, and f is known to be older than all of them.
+func (s *search) isOlder(f *file, graded []code) bool {
+	return len(graded) > 0 && !slices.ContainsFunc(graded, func(c code) bool {
+		if s.isCommit {
+			return later(s.tree.changedAt(f.name), s.tree.changedAt(c.name)) >= 0
+		}
+		return !isKnownOlder(f, c.file)
+	})
+}
+
+// couldHideWork reports whether a file matters if the grader can't look into it.
+func (s *search) couldHideWork(f *file) bool {
+	return s.unwritten != nil || !s.isCommit && !s.isOlder(f, s.written)
+}
+
+// inUndecidedFolders returns the work on each lab that none of the folders was taken for.
+func (s *search) inUndecidedFolders() (found []finding) {
+	for _, lab := range s.handIn.labs {
+		stubs := make(map[string][]byte)
+		for _, stub := range s.unwritten {
+			if dir := path.Dir(stub.name); dir == lab || dir == "." && lab == s.handIn.labs[0] {
+				stubs[path.Base(stub.name)] = stub.text
+			}
+		}
+		if len(stubs) == 0 {
+			continue
+		}
+		dirs := s.tree.undecidedFolders(stubs)
+		why := "the grader couldn't tell which folder to grade, but found work in " + say.Plain(strings.Join(dirs, ", "))
+		for _, name := range slices.Sorted(maps.Keys(s.tree.files)) {
+			if slices.Contains(dirs, path.Dir(name)) && source.IsStudentFile(name) {
+				found = append(found, finding{file: s.tree.files[name], why: why})
+			}
+		}
+	}
+	return found
+}
+
+// inOtherVersions returns the .go files that lost against the graded ones. Other copies, such as those in a folder named
+// old, weren't meant to be graded.
+func (s *search) inOtherVersions() (found []finding) {
+	t := s.tree
+	all := t.studentVersions(s.handIn.labs)
+	isInLab := func(v version) bool { return t.Labs[path.Dir(v.name)] != "" }
+	isUsed := make(map[*file]bool) // by archive
+	for _, v := range all {
+		isUsed[v.tree.in] = isUsed[v.tree.in] || isInLab(v)
+	}
+	hasCompeted := func(v version) bool {
+		for dir, lab := range t.Labs {
+			isAsDeep := strings.Count(dir, "/") == strings.Count(path.Dir(v.name), "/")
+			if path.Base(dir) == lab && path.Base(path.Dir(v.name)) == lab && isAsDeep && !s.isCommit {
+				return true
+			}
+		}
+		return isInLab(v) || len(isUsed) > 1 && !isUsed[v.tree.in]
+	}
+	isGraded := func(v version) bool {
+		return t.chosen[v.name] == v.file && t.Go[v.name] != nil && source.Excluded(v.name, v.text) == ""
+	}
+	all = slices.DeleteFunc(all, func(v version) bool { return isGraded(v) || !hasCompeted(v) })
+	isUnreadable := t.fetchVersions(all) != nil
+	for _, v := range all {
+		c := codeOf(v.file, v.name, v.text)
+		where := v.file
+		why := fmt.Sprintf("%s wasn't graded, but may be the newest version", say.Plain(where.name))
+		if v.tree.in != nil && len(isUsed) > 1 {
+			where = v.tree.in
+			why = fmt.Sprintf("%s in %s wasn't graded, but may be the newest version",
+				say.Plain(path.Base(v.name)), say.Plain(filepath.Base(where.name)))
+		}
+		if source.Excluded(v.name, v.text) != "" {
+			if s.fillsStub(c) {
+				found = append(found, finding{file: where, why: isRenamed(v.name)})
+			}
+		} else if isUnreadable && s.couldHideWork(v.file) || s.couldCount(c) {
+			found = append(found, finding{file: where, why: why})
+		}
+	}
+	return found
+}
+
+// studentVersions returns all versions of the .go files that could belong to the labs. They may not have been read yet.
+func (t *Tree) studentVersions(labs []string) (all []version) {
+	for _, name := range slices.Sorted(maps.Keys(t.files)) {
+		isLabFolder := t.Labs[path.Dir(name)] != ""
+		for f := t.files[name]; f != nil && !strings.HasSuffix(name, "_test.go"); f = f.older {
+			if isLabFolder || !f.isFromCourse() && !f.isInOtherLab(labs) && !fromTheCourse.MatchString(name) {
+				all = append(all, version{f, name})
+			}
+		}
+	}
+	return all
+}
+
+func (t *Tree) fetchVersions(all []version) error {
+	wanted := make(map[*file]bool)
+	for _, v := range all {
+		if v.text == nil {
+			wanted[v.file] = true
+		}
+	}
+	if len(wanted) > maxGoFiles {
+		return refusalf("it contains more than %d .go files", maxGoFiles)
+	}
+	return t.fetch(wanted)
+}
+
+// inRivals returns the student's other submissions with the same name. A folder's time doesn't show when its files were
+// written, and equal times show nothing.
+func (s *search) inRivals() (found []finding) {
+	for _, at := range s.handIn.rivals {
+		rival := &file{name: at, tree: newTree(0)}
+		info, err := os.Stat(at)
+		if err == nil && !info.IsDir() {
+			rival.at = info.ModTime()
+			if !s.couldHideWork(rival) || info.Size() == 0 {
+				continue
+			}
+		}
+		if tree, err := openTree(s.handIn.labs, at); err != nil || s.hasWork(tree) {
+			why := fmt.Sprintf("%s wasn't graded, but may have newer work", say.Plain(filepath.Base(at)))
+			found = append(found, finding{file: rival, why: why})
+		}
+	}
+	return found
+}
+
+// hasWork reports whether grading another archive or folder could earn more.
+func (s *search) hasWork(t *Tree) bool {
+	labs := s.handIn.labs
+	if t.load(labs, s.handIn.course) != nil {
+		return true
+	}
+	_ = t.DropVersions(slices.Collect(maps.Values(s.handIn.course.stubs))) // if it can't choose, both versions count
+	all := t.studentVersions(labs)
+	if t.fetchVersions(all) != nil {
+		return true
+	}
+	isGraded := func(v version) bool { return t.chosen[v.name] == v.file && t.Go[v.name] != nil }
+	isOfLab := func(v version) bool {
+		return isGraded(v) && slices.ContainsFunc(s.stubs, codeOf(v.file, v.name, v.text).isVersionOf)
+	}
+	hasLabFolder := slices.ContainsFunc(all, isOfLab)
+	for _, v := range all {
+		c := codeOf(v.file, v.name, v.text)
+		if s.fillsStub(c) || (isGraded(v) || !hasLabFolder) && source.Excluded(v.name, v.text) == "" && s.couldCount(c) {
+			return true
+		}
+	}
+	return slices.ContainsFunc(s.inOtherFiles(t), func(f finding) bool { return !f.ifRejected })
+}
+
+// inOtherFiles returns the archives, placeholders and renamed .go files with unread work.
+func (s *search) inOtherFiles(t *Tree) (found []finding) {
+	isPacked := make(map[*file]bool)
+	all := slices.DeleteFunc(slices.Clone(t.others), func(f *file) bool { return f.isInOtherLab(s.handIn.labs) })
+	for _, archive := range t.packed {
+		isPacked[archive.file] = true
+		all = append(all, archive.file)
+	}
+	wanted := make(map[*file]bool)
+	for _, f := range all {
+		isNamedLikeCode := strings.Contains(strings.ToLower(path.Base(f.name)), ".go")
+		switch {
+		case f.isFromCourse():
+		case inCloud(path.Base(f.name)):
+			found = append(found, s.inPlaceholder(f)...)
+		case isNamedLikeCode || s.couldHideWork(f):
+			wanted[f] = true
+		}
+	}
+	t.scan(wanted, func(f *file, from io.Reader) {
+		data, _ := io.ReadAll(io.LimitReader(from, headSize)) // opening a damaged archive will show the error
+		readUpTo := func(most int) {
+			rest, _ := io.ReadAll(io.LimitReader(from, int64(most-len(data))))
+			data = append(data, rest...)
+		}
+		if kindOf("", data) != nil || goSourceIn(f.name, data) != nil {
+			readUpTo(maxFile)
+		}
+		if text := goSourceIn(f.name, data); text != nil {
+			found = append(found, s.inRenamed(f, text)...)
+		} else if (isPacked[f] || beginsArchive(f.name, data)) && s.couldHideWork(f) {
+			if f.disk == "" {
+				readUpTo(maxArchive + 1)
+			}
+			if s.archiveHasWork(packed{name: f.name, open: textOf(data), file: f}) {
+				found = append(found, finding{file: f, why: wasNotUnpacked(f)})
+			}
+		}
+	})
+	for f := range wanted {
+		if isPacked[f] && s.couldHideWork(f) {
+			found = append(found, finding{file: f, why: wasNotUnpacked(f)})
+		}
+	}
+	slices.SortFunc(found, func(a, b finding) int { return strings.Compare(a.why, b.why) })
+	return found
+}
+
+func wasNotUnpacked(f *file) string {
+	return fmt.Sprintf("the archive %s wasn't unpacked", say.Plain(f.name))
+}
+
+func isRenamed(name string) string {
+	return fmt.Sprintf("%s contains Go code, but isn't compiled under that name", say.Plain(name))
+}
+
+func (s *search) archiveHasWork(archive packed) bool {
+	if s.archivesLeft--; s.archivesLeft < 0 {
+		return !isHarmless(archive.name)
+	}
+	inner, err := archive.list(s.handIn.labs, maxDepth-1) // so that the search opens any archives inside it
+	if err != nil {
+		return !errors.Is(err, errEmptyFile) && !isHarmless(archive.name)
+	}
+	return s.hasWork(inner)
+}
+
+// inPlaceholder returns a finding if the file that is still in iCloud may contain work.
+func (s *search) inPlaceholder(f *file) []finding {
+	name := nameInCloud(path.Base(f.name))
+	isCode := source.IsStudentFile(name) && !slices.Contains(s.handIn.course.given, name)
+	isBundle := packedName(name) || course.IsLab(name)
+	if !isCode && !isBundle || !s.couldHideWork(f) && isBundle {
+		return nil
+	}
+	why := fmt.Sprintf("%s is only a placeholder for a file in iCloud", say.Plain(f.name))
+	return []finding{{file: f, why: why, ifRejected: isCode && s.unwritten == nil}}
+}
+
+// inRenamed returns a finding if Go code in a file with another ending could replace a stub or a rejected file.
+func (s *search) inRenamed(f *file, text []byte) []finding {
+	name, _, _ := strings.Cut(path.Base(f.name), ".")
+	c := codeOf(f, name+".go", text)
+	isBackup := strings.HasSuffix(f.name, "~") || slices.Contains([]string{".bak", ".old", ".orig"}, path.Ext(f.name))
+	if s.fillsStub(c) {
+		return []finding{{file: f, why: isRenamed(f.name)}}
+	}
+	if isBackup && slices.ContainsFunc(s.written, c.isVersionOf) || !s.mayBeNewer(c) {
+		return nil
+	}
+	return []finding{{file: f, why: isRenamed(f.name), ifRejected: true}}
+}
+
+// goSourceIn returns the Go code in a file, in UTF-8, or nil if the file is something else.
+func goSourceIn(name string, data []byte) []byte {
+	text, _ := charset.Of(data).NewDecoder().Bytes(data) // the decoders replace invalid bytes
+	if source.PackageName(text) != "" {
+		return text
+	}
+	// TextEdit saves raft.go as raft.go.rtf, and ends each line with a backslash.
+	if at := bytes.Index(text, []byte("package ")); at >= 0 && strings.HasSuffix(name, ".go.rtf") {
+		return []byte(strings.NewReplacer("\\\n", "\n", `\{`, "{", `\}`, "}").Replace(string(text[at:])))
+	}
+	return nil
+}
+
+// scan calls do with the contents of the wanted files, in any order, and removes them from wanted. The files that remain
+// can't be opened.
+func (t *Tree) scan(wanted map[*file]bool, do func(*file, io.Reader)) {
+	for _, read := range t.fetches { // a .tar must be read in order, and git is much faster if it reads many files at once
+		if len(wanted) > 0 {
+			_ = read(maps.Clone(wanted), func(f *file, from io.Reader) error {
+				if f.open != nil { // it is in a commit, which may have only a pointer to it
+					text, err := io.ReadAll(from)
+					if from = bytes.NewReader(text); isPointer(text) {
+						return err
+					}
+				}
+				delete(wanted, f)
+				do(f, from)
+				return nil
+			})
+		}
+	}
+	byName := func(a, b *file) int { return strings.Compare(a.name, b.name) }
+	for _, f := range slices.SortedFunc(maps.Keys(wanted), byName) {
+		if f.open == nil {
+			continue
+		}
+		if r, err := f.open(); err == nil {
+			delete(wanted, f)
+			do(f, r)
+			r.Close()
+		}
+	}
+}
