@@ -25,8 +25,11 @@ import (
 // ReadRecord returns the record of the report in a folder, or nil if there is no finished report. For a report of an
 // earlier version, it derives the record without writing it.
 func ReadRecord(course *trial.Course, out string) (*record.Record, error) {
-	if r, err := record.Read(out); r != nil || err != nil {
-		return r, err
+	if r, err := record.Read(out); err != nil {
+		return nil, err
+	} else if r != nil {
+		restoreFinals(out, r)
+		return r, nil
 	}
 	kept, err := read(out)
 	if err != nil {
@@ -52,7 +55,9 @@ func ReadRecord(course *trial.Course, out string) (*record.Record, error) {
 	if len(grades) > 0 {
 		old.Lab = old.Lab.Of(grades[0])
 	}
-	return old.Record(), nil
+	r := old.Record()
+	restoreFinals(out, r)
+	return r, nil
 }
 
 // storedDigests returns the digests of the submissions in a report of an earlier version, as far as it stores their

@@ -116,6 +116,13 @@ var (
 		command:       replace,
 		isAboutPoints: true,
 	}
+	fallen = cause{
+		reason:        "the grade was already final, but the same files now get a lower one",
+		advice:        `To keep the earlier grades, follow "Finish a lab with its released tests" in grader/docs/adapting.md`,
+		command:       "-replace everybody",
+		isOneDecision: true,
+		isAboutPoints: true,
+	}
 	otherDeadline = cause{
 		flag: "-deadline TIME",
 		reason: "the platform shows that the submission is on time or still open, but the deadline in course.yaml " +

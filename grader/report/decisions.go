@@ -235,6 +235,10 @@ func (v *ClassView) omittedRows() (all []*openDecision) {
 			}
 			q.Advice = fmt.Sprintf("The upload will not change their grades in %s. %s", p.name, q.Advice)
 		}
+		if why == fallen {
+			all = append(all, r.completeFalls(q, rows))
+			continue
+		}
 		if why.command == "" {
 			q.Command = r.gradeCommand(why.flag)
 		} else if why.isOneDecision {

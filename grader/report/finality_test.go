@@ -50,6 +50,7 @@ func newToyClass(t *testing.T, out, roster string) *toyClass {
 	}
 	c.Submissions = make(map[string]record.Submission)
 	c.facts = record.Submission{Files: "first", Deadline: handin.Deadline{At: toyDeadline, From: "course.yaml"}}
+	c.facts.Setup = record.Setup{Runs: "20", Scoring: "default"}
 	for _, name := range []string{"ada", "ben", "cleo"} {
 		g := toyGrade(c.Lab, name, map[string]marks.Failure{"TestGreets0B": violationOf("Greets")})
 		g.ID = name
@@ -178,6 +179,7 @@ var holdCases = []holdCase{
 	}},
 	{lostFiles, func(c *toyClass) {
 		c.facts.Files = "second"
+		c.ada.Commit = "4567def"
 		withoutWork(c.ada, 0)
 	}},
 	{missedByClass, func(c *toyClass) {
@@ -187,6 +189,7 @@ var holdCases = []holdCase{
 		}
 	}},
 	{unexplained, func(c *toyClass) { c.submit(c.ada, 2) }},
+	{fallen, func(c *toyClass) { c.fail(c.ada, "TestCountsUp0A") }},
 	{newTime, func(c *toyClass) { c.facts.RejectedTime = "a later time" }},
 	{otherDeadline, func(c *toyClass) { c.facts.Deadline.Unconfirmed = true }},
 	{pointsWithheld, func(c *toyClass) { c.ada.BreakAll("the disk is full") }},

@@ -23,18 +23,24 @@ func askAboutMissed(d *record.MissedDeadline) question {
 
 // confirmForClass settles the first open question about the whole class, because that is the one that the staff were shown.
 func (r *Report) confirmForClass() error {
-	mayBeInGroup := func(f finality) bool {
-		return slices.ContainsFunc(f.questions, func(q question) bool { return q.cause == groupMember })
-	}
 	switch {
 	case r.Record != nil && r.missedDeadline != nil:
 		r.confirmDeadline()
-	case r.Record != nil && slices.ContainsFunc(r.finalities(), mayBeInGroup):
+	case r.Record != nil && r.mayHaveGroupMembers():
 		r.Record.ConfirmedZeros = true
-	default:
-		return errors.New("this report has no open decision about the class's deadline or groups; to confirm a grade, name the student")
+	case r.Record == nil || !r.acceptFalls():
+		return errors.New("this report has no open decision about the class's deadline, groups or lower grades; " +
+			"to confirm a grade, name the student")
 	}
 	return nil
+}
+
+// mayHaveGroupMembers reports whether any zero is held because the student may belong to a Canvas group.
+func (r *Report) mayHaveGroupMembers() bool {
+	mayBeInGroup := func(f finality) bool {
+		return slices.ContainsFunc(f.questions, func(q question) bool { return q.cause == groupMember })
+	}
+	return r.newRecord.Doubts.HoldsZeros && slices.ContainsFunc(r.finalities(), mayBeInGroup)
 }
 
 // confirmDeadline accepts a deadline that the whole class has missed, including the zeros for work that came after the

@@ -149,7 +149,7 @@ func (r *Report) effectOf(u uploadRow) string {
 	if u.now.Grade != "" {
 		effect += fmt.Sprintf(", so %s keeps %s", p.name, say.Plain(u.now.shown()))
 	}
-	if u.cause == unclearExtension { // the list of omissions gives the advice once
+	if u.cause == unclearExtension || u.cause == fallen { // the list of omissions gives the advice once
 		return effect + ": " + u.reason
 	}
 	reason := u.withDetail(u.reason)
@@ -194,7 +194,8 @@ func (r *Report) newRows(named map[string]bool) (lines []string) {
 		}
 	}
 	return append(lines, r.omissionLines(func(u uploadRow) bool {
-		if (u.cause == classNotFetched || u.cause == unclearExtension) && (named[u.studentKey] || !r.Opened) {
+		hasSharedAdvice := u.cause == classNotFetched || u.cause == unclearExtension || u.cause == fallen
+		if hasSharedAdvice && (named[u.studentKey] || !r.Opened) {
 			return true
 		}
 		isNew := !named[u.studentKey] && !r.printed.has(u.reasonFact(), true)

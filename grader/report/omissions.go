@@ -128,6 +128,9 @@ func (r *Report) omissionLine(student string, rows ...uploadRow) string {
 	if c := rows[0].cause; c == unknownColumn { // it applies to the whole class
 		return fmt.Sprintf("  %s. %s %s: %s", c.reason, r.columnChoices(), c.advice, r.gradeCommand(c.flag))
 	}
+	if rows[0].cause == fallen {
+		return r.fallLine(rows)
+	}
 	if q := rows[0].question; q.cause == missedByClass {
 		return fmt.Sprintf("  %s. %s", q.withDetail(q.reason), r.advice(q, ""))
 	}
@@ -169,6 +172,8 @@ func (r *Report) advice(q question, student string) string {
 		return r.suggestionAdvice() + ": " + r.gradeCommand(newRoster)
 	case q.cause == unopened:
 		return r.unopenedAdvice(q, student)
+	case q.cause == fallen:
+		return r.fallAdvice(student)
 	case q.other != nil:
 		return fmt.Sprintf("%s, then run `%s`. To give %s: %s", q.other.howToGive(), r.gradeCommand("-extensions FILE"),
 			counted(q.other.current, "point"), r.overrideCommand(replace, student))
@@ -202,6 +207,9 @@ func (r *Report) Replace(grades []*marks.Grade, name string) (*marks.Grade, erro
 	for _, u := range shown {
 		switch {
 		case !u.cause.isListed() && !u.today.keepsComment:
+		case u.cause == fallen:
+			r.Record.AcceptFall(g)
+			decided = true
 		case u.cause.isListed() && u.cause.command != replace && u.cause != automaticZero && u.cause != groupMember:
 			refusal = fmt.Errorf("%s cannot include %s, because %s. %s",
 				u.platform.file, say.Plain(g.Student), u.cause.reason, r.advice(u.question, record.Identifier(u.student)))

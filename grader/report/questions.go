@@ -105,7 +105,8 @@ func questionsAbout(f gradeFacts) questions {
 		q.reason = f.referenceFailure
 		all = append(all, q)
 	}
-	return append(all, f.warnings()...)
+	// Any other answer may change the points, so the staff are asked to accept lower ones last.
+	return slices.Concat(all, f.aboutLowerGrade(), f.warnings())
 }
 
 // aboutResult returns a question if the points aren't known.

@@ -66,6 +66,12 @@ type Student struct {
 	// can't hide the loss.
 	Lost []string `json:"lost,omitempty"`
 
+	// Final is the student's last final grade for a submission, or nil.
+	Final *Final `json:"final,omitempty"`
+
+	// Fall is nil unless the same files now earn less than Final. It is not stored.
+	Fall *Fall `json:"-"`
+
 	// OnRoster is true if the student is on the roster that the running command has read. It is not stored.
 	OnRoster bool `json:"-"`
 
