@@ -206,6 +206,33 @@ func TestStudentsMerge(t *testing.T) {
 	require.Equal(t, tip, c.do("rev-parse", "student"))
 }
 
+// Students are told once about each correction of a released stub, and can read its new text from then on.
+func TestStudentsLearnOfCorrectedStubs(t *testing.T) {
+	const stub, copied = "lab1-toy/toy.go", "corrected/lab1-toy/toy.go.txt"
+	c := newCheckout(t)
+	frozen := string(c.Tree[stub])
+	release := func(text string) Grown {
+		c.Tree[stub] = []byte(text)
+		next, err := c.Next(t.Context(), c.Repository, "student", Options{})
+		require.NoError(t, err)
+		grown, err := next.Grow(t.Context(), c.Repository, "student", c.head)
+		require.NoError(t, err)
+		return grown
+	}
+	require.NotContains(t, release(frozen).News, stub)
+
+	for _, text := range []string{frozen + "\n// First.\n", frozen + "\n// Second.\n", frozen} {
+		require.Regexp(t, `^Changed: .*`+stub+`.*`+copied+`\)$`, release(text).News)
+		require.Equal(t, strings.TrimSpace(frozen), c.do("show", "student:"+stub))
+		require.Equal(t, strings.TrimSpace(text), c.do("show", "student:"+copied))
+		require.Contains(t, c.do("show", "student:README.md"), copied)
+		require.False(t, release(text).New)
+
+		c.Tree["lab1-toy/toytest/rules.go"] = append(c.Tree["lab1-toy/toytest/rules.go"], "\n// More.\n"...)
+		require.NotContains(t, release(text).News, stub)
+	}
+}
+
 // A release can be undone unless it was pushed. After that, a release of fewer labs is possible.
 func TestUndoARelease(t *testing.T) {
 	c := newCheckout(t)

@@ -2,6 +2,7 @@ package release
 
 import (
 	"bytes"
+	"fmt"
 	"maps"
 	"regexp"
 	"slices"
@@ -39,6 +40,11 @@ func (r *Release) news(had, changes Tree) string {
 		case slices.Contains([]string{"README.md", versionFile, ".gitignore", ".ignore", workspaceFile}, name):
 		case before && bytes.Equal(old, changes[name]):
 		case isDerived(name): // it changes with other files
+		case correctedStub(name) != "":
+			if changes[name] != nil {
+				changed = append(changed, fmt.Sprintf("the stub %s (your file is unchanged, so read the new text in %s)",
+					correctedStub(name), name))
+			}
 		case r.studentsOpen(name):
 			switch {
 			case changes[name] == nil:

@@ -42,7 +42,8 @@ type readmeData struct {
 	Models    string // the path of the page that joins the labs; "" if the release has none
 	Tutorial  string // the path of the page about projects; "" if the release has none
 	Open      []opened
-	Unused    string // the parts that the release omits, although the stubs mention them
+	Unused    string   // the parts that the release omits, although the stubs mention them
+	Corrected []string // the files with the new text of corrected stubs
 	Reference []handedOut
 	Version   string
 	Go        string // the version of Go that students should keep
@@ -169,6 +170,7 @@ func (r *Release) readmeText(onSite bool) ([]byte, error) {
 	if r.Files[tutorialPage] != nil {
 		data.Tutorial = tutorialPage
 	}
+	data.Corrected = r.Files.Below(path.Clean(correctedFolder))
 	data.Unused = strings.Join(r.unusedMarks(), ", ")
 	for _, lab := range r.labs {
 		row := r.row(lab)
