@@ -23,7 +23,7 @@ type CourseFile struct {
 }
 
 // loadCourseFiles reads the copies of go.mod and of the packages that the files of the labs can import. They may explain
-// why the code does not compile. They are not graded, so an error only leaves them out.
+// why the code does not compile. They are not graded, so an error only leaves them out. It also sets t.Harness.
 func (t *Tree) loadCourseFiles() {
 	wanted := make(map[*file]bool)
 	found := make(map[*file]CourseFile)
@@ -42,7 +42,9 @@ func (t *Tree) loadCourseFiles() {
 		if f.text == nil && f.open != nil { // fetch opens only .go files
 			f.text, _ = readAll(f.open, maxFile+1)
 		}
-		if copied.Text = f.text; f.text != nil && len(f.text) <= maxFile {
+		if copied.InCourse == versionFile {
+			t.setHarness(f.text)
+		} else if copied.Text = f.text; f.text != nil && len(f.text) <= maxFile {
 			t.CourseFiles = append(t.CourseFiles, copied)
 		}
 	}
@@ -57,6 +59,8 @@ func (t *Tree) inCourse(name string) string {
 		switch {
 		case base == ModuleFile && dir == root && path.Base(folder) == t.Labs[folder]:
 			return base
+		case name == path.Join(root, versionFile):
+			return versionFile
 		case !source.IsStudentFile(base):
 		case path.Dir(dir) == folder && strings.HasSuffix(dir, "api"):
 			return path.Join(t.Labs[folder], path.Base(dir), base)

@@ -156,12 +156,17 @@ func writeFoot(g *marks.Grade, p printer) {
 	}
 }
 
-// versionsOf returns the version of the test framework, and the Go version if it is known.
+// versionsOf returns the version of the test framework, the Go version if it is known, and the submission's version of
+// the framework if that differs.
 func versionsOf(g *marks.Grade) string {
-	if g.Go == "" {
-		return g.Harness
+	text := g.Harness
+	if g.Go != "" {
+		text += ", " + g.Go
 	}
-	return g.Harness + ", " + g.Go
+	if g.SubmittedHarness != "" {
+		text += "; your submission has framework " + g.SubmittedHarness + ", so failures may not repeat in your copy"
+	}
+	return text
 }
 
 // testsOf returns how many tests failed. Like the verdict of the result, it leaves out bonus parts, unless only

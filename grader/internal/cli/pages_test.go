@@ -10,6 +10,7 @@ import (
 
 	"distlabs/grader/decision"
 	"distlabs/grader/handin"
+	"distlabs/grader/handin/handintest"
 	"distlabs/grader/marks"
 	"distlabs/grader/report"
 	"distlabs/grader/report/reporttest"
@@ -25,6 +26,7 @@ func TestPagesOfAGradedClass(t *testing.T) {
 	lab := &course.Labs[0]
 	lab.Late = marks.Late{PerDay: 3}
 	stub := handInOf(t, course, "testdata/verdicts/stub.txtar")
+	handintest.Write(t, stub.Path, map[string]string{"labrpc/simtest/version.txt": "0123456789ab\n"})
 	late := handInOf(t, course, referenceRecipe)
 	late.Deadline = time.Date(2026, 11, 20, 23, 59, 0, 0, time.UTC)
 	late.At = late.Deadline.Add(time.Hour)
@@ -61,6 +63,11 @@ func TestPagesOfAGradedClass(t *testing.T) {
 		require.NoError(t, err)
 		require.Contains(t, text.String(), "; test framework "+source.Version()+", go1.")
 		require.Contains(t, studentPage, "Test framework "+source.Version()+", go1.")
+		require.NotContains(t, studentPage, "may not repeat")
+		for _, name := range []string{"index.html", "report.txt", "report.md"} {
+			older := trialtest.ReadText(t, pages.Out, "students/stub", name)
+			require.Regexp(t, source.Version()+`.*0123456789ab.*may not repeat`, older)
+		}
 	})
 }
 
