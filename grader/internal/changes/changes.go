@@ -36,7 +36,8 @@ type Lab struct {
 	Summary []string // a few lines, however much has changed
 	Lines   []string // one for each difference
 
-	Published []string // the hidden tests that have become public
+	Published     []string // the hidden tests that have become public
+	HasOtherTests bool     // a test, a rule or their shared code was added, removed or changed
 }
 
 // Found holds the differences between two commits.
@@ -133,6 +134,7 @@ func compareLab(dir string, before, now *side) (Lab, error) {
 	l.comparePolicies(before, now)
 	l.compareParts(old, lab)
 	l.comparePublic(publicIn(old, oldSuite), publicIn(lab, suite))
+	others := len(l.Lines)
 	tests := l.compareTests(before.tests(old, oldSuite), now.tests(lab, suite))
 	rules := l.compareRules(oldSuite.rules, suite.rules)
 	shared := differing(oldSuite.shared, suite.shared)
@@ -140,6 +142,7 @@ func compareLab(dir string, before, now *side) (Lab, error) {
 		l.detail("shared test code has changed: %s", name)
 	}
 	l.count(tests, rules, len(shared))
+	l.HasOtherTests = len(l.Lines) > others
 	return l, nil
 }
 

@@ -10,6 +10,9 @@ import (
 
 	"distlabs/grader/class"
 	"distlabs/grader/internal/changes"
+	"distlabs/grader/internal/lateday"
+	"distlabs/grader/internal/settings"
+	"distlabs/grader/marks"
 	"distlabs/grader/release"
 	"distlabs/grader/say"
 	"distlabs/grader/trial"
@@ -73,8 +76,12 @@ func (c *changesCommand) print(ctx context.Context, course *trial.Course, dirs [
 	changed := found.Framework != nil
 	for _, lab := range found.Labs {
 		if dirs == nil || slices.Contains(dirs, lab.Dir) {
-			c.printLab(ctx, course, lab, found.Framework != nil)
+			c.printLab(lab, found.Framework != nil)
 			changed = changed || lab.Lines != nil
+			if graded, err := class.Lab(course, lab.Dir, nil, false); err == nil && repo.HasReleased(ctx, c.Branch, lab.Dir) {
+				printLines(aboutStubs(changes.Stubs(graded, commits[0], commits[1])),
+					warningsAboutReleased(course.Settings, graded, lab, time.Now()))
+			}
 		}
 	}
 	switch {
@@ -90,9 +97,8 @@ func (c *changesCommand) print(ctx context.Context, course *trial.Course, dirs [
 	return nil
 }
 
-// printLab prints whether the grades of a lab can move and why, how to see the effect, and a warning if students may be
-// working on the lab.
-func (c *changesCommand) printLab(ctx context.Context, course *trial.Course, lab changes.Lab, frameworkChanged bool) {
+// printLab prints whether the grades of a lab can move and why, and how to see the effect.
+func (c *changesCommand) printLab(lab changes.Lab, frameworkChanged bool) {
 	switch {
 	case lab.Lines == nil && !frameworkChanged:
 		fmt.Printf("%s: no changes\n", lab.Dir)
@@ -112,19 +118,50 @@ func (c *changesCommand) printLab(ctx context.Context, course *trial.Course, lab
 		fmt.Println("  " + line)
 	}
 	fmt.Printf("  to see the effect on a report: %s\n", regradeCommandLine(lab.Dir))
-	if lab.Lines == nil {
-		return
-	}
 	if n := len(lab.Published); n > 0 {
 		fmt.Printf("warning: releasing %s gives students %d previously hidden %s, which can't be undone\n",
 			lab.Dir, n, say.Plural(n, "test"))
 	}
-	deadline := course.Settings.Lab(lab.Dir).LastDeadline()
-	isOpen := time.Now().Before(deadline)
-	if repo := (&release.Repository{Dir: course.Root}); isOpen && repo.HasReleased(ctx, c.Branch, lab.Dir) {
-		fmt.Printf("warning: this changes how %s is graded before its deadline (%s). Tell any students who have "+
-			"already started it\n", lab.Dir, say.Time(deadline))
+}
+
+// aboutStubs returns a line about a released lab's changed stubs, if there are any.
+func aboutStubs(names []string) []string {
+	if names == nil {
+		return nil
 	}
+	return []string{fmt.Sprintf("  released %s with new text: %s. Students keep their files, and their next update tells "+
+		"them where to read it", say.Plural(len(names), "stub"), strings.Join(names, ", "))}
+}
+
+// warningsAboutReleased returns a warning if a released lab changes while students may be working on it.
+func warningsAboutReleased(stated *settings.Course, graded *marks.Lab, lab changes.Lab, now time.Time) []string {
+	const advice = `Tell the students, or follow "Finish a lab with its released tests" in grader/docs/adapting.md`
+	closing, deadline := lastClosing(stated, graded), stated.Lab(lab.Dir).LastDeadline()
+	switch {
+	case lab.HasOtherTests && closing.IsZero():
+		return []string{fmt.Sprintf("warning: this changes the tests of %s, which is released and has no closing time. %s",
+			lab.Dir, advice)}
+	case lab.HasOtherTests && now.Before(closing):
+		return []string{fmt.Sprintf("warning: this changes the tests of %s before its closing time (%s). %s",
+			lab.Dir, say.Time(closing), advice)}
+	case lab.Lines != nil && now.Before(deadline):
+		return []string{fmt.Sprintf("warning: this changes how %s is graded before its deadline (%s). Tell any students "+
+			"who have already started it", lab.Dir, say.Time(deadline))}
+	}
+	return nil
+}
+
+// lastClosing returns the closing time of a lab's last assignment, or zero if any of its parts never closes.
+func lastClosing(stated *settings.Course, graded *marks.Lab) time.Time {
+	schedule := stated.Schedule(*graded)
+	if len(schedule) == 0 || graded.Late.Until == 0 {
+		return time.Time{}
+	}
+	last := schedule[len(schedule)-1].Deadline // parts without a deadline come last
+	if last.IsZero() {
+		return last
+	}
+	return lateday.Closing(last, graded.Late.Until)
 }
 
 // regradeCommandLine returns the command that regrades the lab's newest report in the folder out. If there is

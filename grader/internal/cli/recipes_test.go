@@ -9,12 +9,12 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 )
 
-// runRecipe runs the shell block below a heading in the manual's page on git. Any further arguments are texts in the
+// runRecipe runs the shell block below a heading in the manual. Any further arguments are texts in the
 // block, each followed by its replacement. If the shell isn't installed, it uses sh.
 func runRecipe(ts *testscript.TestScript, _ bool, args []string) {
 	shell, heading := args[0], args[1]
 	var page []byte
-	for _, name := range []string{"git.md", "releases.md"} {
+	for _, name := range []string{"git.md", "releases.md", "adapting.md"} {
 		text, err := os.ReadFile("../../docs/" + name)
 		ts.Check(err)
 		page = append(page, text...)

@@ -107,9 +107,14 @@ func scriptedGrader() {
 	}))
 }
 
-// toyCourseIn returns the toy course, or a copy of it, in a folder.
+// toyCourseIn returns the toy course, or a copy of it, in a folder. Scripts don't compile the grader, so the only edit of
+// labs.go that takes effect is adding TestAdded0A.
 func toyCourseIn(root string) *trial.Course {
-	return &trial.Course{Root: root, Labs: markstest.Toys(), Main: "toycourse/sim"}
+	labs := markstest.Toys()
+	if table, _ := os.ReadFile(filepath.Join(root, "grader", "labs.go")); strings.Contains(string(table), "TestAdded0A") {
+		labs[0].Parts[0].Tests = append(labs[0].Parts[0].Tests, marks.Test{Name: "TestAdded0A", Points: 1})
+	}
+	return &trial.Course{Root: root, Labs: labs, Main: "toycourse/sim"}
 }
 
 func writeReport(ts *testscript.TestScript, _ bool, args []string) {
