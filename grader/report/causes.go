@@ -126,6 +126,13 @@ var (
 		advice:  "Check the roster, the extensions and any -commit flags, then grade again. To confirm the new points",
 		command: replace,
 	}
+	fallen = cause{
+		reason:        "the grade was already final, but the same files now get a lower one",
+		advice:        `To keep the earlier grades, follow "Finish a lab with its released tests" in grader/docs/adapting.md`,
+		command:       "-replace everybody",
+		isOneDecision: true,
+		isAboutPoints: true,
+	}
 	otherDeadline = cause{
 		flag: "-deadline TIME",
 		reason: "the platform shows that the submission is on time or still open, but the deadline in course.yaml " +
