@@ -131,7 +131,6 @@ var (
 		advice:        `To keep the earlier grades, follow "Finish a lab with its released tests" in grader/docs/adapting.md`,
 		command:       "-replace everybody",
 		isOneDecision: true,
-		isAboutPoints: true,
 	}
 	otherDeadline = cause{
 		flag: "-deadline TIME",
