@@ -72,27 +72,40 @@ func isClass(dir string, labs []string) bool {
 	return len(clones) > 1 || repeats(all, labs, filesIn) && !holdsLabs(dir, labs)
 }
 
-// leadsToClass reports whether a folder contains a class, directly or below folders with a single child. It returns an
-// error if the class is in an unknown layout.
-func leadsToClass(dir string, labs []string) (bool, error) {
+// classBelow returns the folder with a class that is at dir, or below it if only one folder on each level has any work.
+// It returns "" if there is none, and an error if the class is in an unknown layout.
+func classBelow(dir string, labs []string) (string, error) {
 	for depth := range maxWrappers {
 		l, err := listFolder(dir)
 		if err != nil || gitDir(dir) != "" || holdsVersions(dir) {
-			return false, nil // reading it as a submission will report the error
+			break // reading it as a submission will report any error
 		}
 		if isHandIn(dir, labs) {
-			return false, errors.Join(flatClass(l), strayClass(l, labs))
+			return "", errors.Join(flatClass(l), strayClass(l, labs))
 		}
+		// Archives that can't be opened repeat no names, but a lone student rarely has so many, or so far down.
 		archives := len(l.archives())
+		if isClass(dir, labs) || (archives > 2 || archives > 1 && depth > 0) && !holdsLabs(dir, labs) {
+			return dir, nil
+		}
+		if len(l.dirs) > 1 { // a form has a folder for each question, and some ask only for documents
+			l.dirs = slices.DeleteFunc(l.dirs, func(name string) bool { return hasOnlyDocuments(l.where(name)) })
+		}
 		if len(l.dirs) != 1 || archives > 0 {
-			// Archives that can't be opened repeat no names, but a lone student rarely has so many, or so far down.
-			hasUploads := archives > 2 || archives > 1 && depth > 0
-			return isClass(dir, labs) || hasUploads && !holdsLabs(dir, labs), nil
+			break
 		}
 		dir = l.where(l.dirs[0])
 	}
-	return false, nil
+	return "", nil
 }
+
+func hasOnlyDocuments(dir string) bool {
+	l, err := listFolder(dir)
+	return err == nil && gitDir(dir) == "" && l.dirs == nil && !l.hasGoFile() && len(l.archives()) == 0
+}
+
+// labTitle matches a name that says which lab a file or folder is for, but not whose it is.
+var labTitle = regexp.MustCompile(`(?i)^lab[ _-]?\d+$`)
 
 // versionFolder matches the name of a folder in which a platform keeps one of a student's attempts.
 var versionFolder = regexp.MustCompile(`(?i)^(v|version|attempt|versuch|revision)[ _-]?\d{1,2}$`)

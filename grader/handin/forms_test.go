@@ -171,3 +171,44 @@ func TestWhereAClassLies(t *testing.T) {
 	require.NoError(t, err)
 	require.Contains(t, dated(found[3]).Faulty, "several folders or archives with the same .go files")
 }
+
+func TestTheClassInADownload(t *testing.T) {
+	const code = "package toy"
+	archive := handintest.Packed(t, "x.zip", goFile("counter.go", "1"))
+	attempts := func(first, second string, students ...string) map[string]string {
+		files := make(map[string]string)
+		for _, student := range students {
+			files["class/"+student+"/"+first+"/counter.go"] = code
+			files["class/"+student+"/"+second+"/counter.go"] = code
+		}
+		return files
+	}
+	type files = map[string]string
+	for name, tc := range map[string]struct {
+		files       files
+		paths, want string
+	}{
+		"deep":               {files{"a/b/c/d/e/f/ada.zip": archive, "a/b/c/d/e/f/ben.zip": archive, "a/b/list.csv": ""}, "a", "ada ben"},
+		"a deep export":      {files{"a/b/c/d/e/f/ada_1_9001_counter.go": code, "a/b/c/d/e/f/ben_2_9002_counter.go": code}, "a", "ada ben"},
+		"unreadable uploads": {files{"a/b/c/ada.7z": "7z", "a/b/c/ben.zip": archive}, "a", "ada ben"},
+		"two questions":      {files{"a/b/code/ada.zip": archive, "a/b/code/ben.zip": archive, "a/b/report/ada.pdf": ""}, "a", "ada ben"},
+		"further paths":      {files{"a/b/c/ada.zip": archive, "a/b/c/ben.zip": archive, "cy.zip": archive}, "a cy.zip", "ada ben cy"},
+		"folders as paths":   {files{"ada/lab0.zip": archive, "ben/lab0.zip": archive, "late/cy.zip": archive}, "ada ben late", "ada ben cy"},
+		"in iCloud":          {files{"a/ada.zip": archive, "a/.ben.zip.icloud": "bplist"}, "a", "ada ben"},
+		"one student":        {files{"a/ada/lab/src/counter.go": code}, "a", "ada"},
+		"one with versions":  {attempts("Lab 0/Version 1", "Lab 0/Version 2", "ada"), "class", "ada"},
+		"two with versions":  {attempts("Version 1", "Version 2", "ada", "ben"), "class", "ada ben"},
+		"versions as paths":  {attempts("Version 1", "Version 2", "ada", "ben"), "class/ada class/ben", "ada ben"},
+		"other attempts":     {attempts("monday", "friday", "ada", "ben", "cy"), "class", "ada ben cy"},
+	} {
+		dir := t.TempDir()
+		handintest.Write(t, dir, tc.files)
+		var paths []string
+		for path := range strings.FieldsSeq(tc.paths) {
+			paths = append(paths, filepath.Join(dir, path))
+		}
+		found, _, err := Discover(paths, toy)
+		require.NoError(t, err, name)
+		require.ElementsMatch(t, strings.Fields(tc.want), students(found), name)
+	}
+}

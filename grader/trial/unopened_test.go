@@ -2,9 +2,19 @@ package trial
 
 import (
 	"archive/tar"
+	"archive/zip"
+	"bytes"
+	"compress/gzip"
+	"errors"
+	"io"
+	"os"
+	"path/filepath"
+	"strconv"
 	"strings"
 	"testing"
+	"time"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"distlabs/grader/handin"
@@ -44,6 +54,7 @@ func TestUnopenedWork(t *testing.T) {
 		"two versions":     {files{"a.zip": archive, "b.zip": zipped("greet.go", work+"//")}, "a.zip and b.zip"},
 		"beside the stubs": {files{"greet.go": stub, "a.zip": archive}, "a.zip"},
 		"beside one part":  {files{"counter.go": counter, "a.rar": "Rar"}, "a.rar"},
+		"beside all parts": {files{"counter.go": counter, "greet.go": work, "a.7z": "7z"}, "a.7z"},
 
 		"nothing":          {files{}, ""},
 		"an empty file":    {files{"a.zip": ""}, ""},
@@ -51,12 +62,207 @@ func TestUnopenedWork(t *testing.T) {
 		"the wrong lab":    {files{"lab1-till/till.go": "package till"}, ""},
 		"stubs twice":      {files{"v1/greet.go": stub, "v2/greet.go": stub}, ""},
 		"stubs and a copy": {files{"greet.go": stub, "a.zip": zipped("greet.go", stub)}, ""},
-		"beside all parts": {files{"counter.go": counter, "greet.go": work, "a.7z": "7z"}, ""},
 	} {
 		dir := t.TempDir()
 		handintest.Write(t, dir, tc.files)
 		got := course.Date(handin.At(dir), lab).Unopened
 		require.Contains(t, got.Why, tc.want, name)
 		require.Equal(t, tc.want == "", got == handin.Unopened{}, name)
+	}
+}
+
+// An upload is a file with a modification time. Its name may end in "@" and its age in hours, which is otherwise 10.
+type upload struct{ name, text string }
+
+func (u upload) split() (name string, at time.Time) {
+	name, age, _ := strings.Cut(u.name, "@")
+	hours, err := strconv.Atoi(age)
+	if err != nil {
+		hours = 10
+	}
+	return name, time.Date(2026, 11, 30, -hours, 0, 0, 0, time.UTC)
+}
+
+func writeUploads(t *testing.T, dir string, all ...upload) {
+	for _, u := range all {
+		name, at := u.split()
+		handintest.Write(t, dir, map[string]string{name: u.text})
+		require.NoError(t, os.Chtimes(filepath.Join(dir, name), at, at))
+	}
+}
+
+func packUploads(t *testing.T, isTar bool, all ...upload) string {
+	var b bytes.Buffer
+	tarred, zipped := tar.NewWriter(&b), zip.NewWriter(&b)
+	for _, u := range all {
+		name, at := u.split()
+		var w io.Writer = tarred
+		var err error
+		if isTar {
+			err = tarred.WriteHeader(&tar.Header{Name: name, ModTime: at, Size: int64(len(u.text))})
+		} else {
+			w, err = zipped.CreateHeader(&zip.FileHeader{Name: name, Modified: at})
+		}
+		require.NoError(t, err)
+		_, err = io.WriteString(w, u.text)
+		require.NoError(t, err)
+	}
+	if isTar {
+		require.NoError(t, tarred.Close())
+	} else {
+		require.NoError(t, zipped.Close())
+	}
+	return b.String()
+}
+
+func gzipped(t *testing.T, text string) string {
+	var b bytes.Buffer
+	w := gzip.NewWriter(&b)
+	_, err := io.WriteString(w, text)
+	require.NoError(t, errors.Join(err, w.Close()))
+	return b.String()
+}
+
+// The same uploads are read as a folder, a .zip, a .tar, a commit and an export of Moodle.
+func TestUnreadWorkBesideOtherFiles(t *testing.T) {
+	course := toyCourse(t)
+	lab := &course.Labs[0]
+	stubs, err := course.Stubs(lab)
+	require.NoError(t, err)
+	reference, err := course.Reference(lab)
+	require.NoError(t, err)
+	stub, first := string(stubs["greet.go"]), string(reference["greet.go"])
+	second := first + "\nfunc second() {}\n"
+	counter := upload{"counter.go", string(reference["counter.go"])}
+	greet := upload{"greet.go", first}
+	zipOf := func(all ...upload) string { return packUploads(t, false, all...) }
+	const sevenZip = "7z\xbc\xaf\x27\x1c and so on"
+
+	type uploads = []upload
+	for name, tc := range map[string]struct {
+		uploads    uploads
+		holds      string // the forms with unopened work
+		ifRejected bool
+		inMoodle   string // the version of greet.go that Moodle's export gives, if that matters
+	}{
+		"a newer archive": {
+			uploads:  uploads{counter, greet, {"a.zip@2", zipOf(upload{"greet.go@3", second})}},
+			holds:    "folder zip tar",
+			inMoodle: second,
+		},
+		"an older archive whose clock was wrong": {
+			uploads:  uploads{counter, greet, {"a.zip@20", zipOf(upload{"greet.go@1", second})}},
+			inMoodle: first,
+		},
+		"a newer archive of older files": {
+			uploads:  uploads{counter, greet, {"a.zip@2", zipOf(upload{"greet.go@30", second})}},
+			holds:    "folder zip tar moodle",
+			inMoodle: first,
+		},
+		"an archive of the same age": {
+			uploads: uploads{counter, greet, {"a.zip", zipOf(upload{"greet.go@11", second})}},
+			holds:   "folder zip tar moodle",
+		},
+		"a forgotten helper": {
+			uploads: uploads{counter, greet, {"a.zip@2", zipOf(greet, upload{"util.go", "package toy\nvar x int"})}},
+			holds:   "folder zip tar",
+		},
+		"the same files and a draft": {
+			uploads: uploads{counter, greet, {"a.zip@2", zipOf(upload{"lab0-toy/greet.go", first}, upload{"old/greet.go", second})}},
+		},
+		"newer stubs": {
+			uploads:  uploads{counter, greet, {"starter.zip@2", zipOf(upload{"lab0-toy/greet.go@2", stub})}},
+			inMoodle: first,
+		},
+		"stubs of the same age": {
+			uploads:  uploads{counter, greet, {"starter.zip", zipOf(upload{"greet.go", stub})}},
+			inMoodle: first,
+		},
+		"stubs beside a file with another name": {
+			uploads: uploads{counter, {"mine.go", first}, {"starter.zip@2", zipOf(upload{"greet.go@2", stub})}},
+		},
+		"our solution": {
+			uploads: uploads{counter, greet, {"course.zip@2", zipOf(
+				upload{"lab0-toy/greet.go@2", stub}, upload{"reference/lab0-toy/greet.go@2", second})}},
+			inMoodle: first,
+		},
+		"a newer .7z":  {uploads: uploads{counter, greet, {"a.7z@2", sevenZip}}, holds: "folder zip tar moodle"},
+		"an older .7z": {uploads: uploads{counter, greet, {"a.7z@20", sevenZip}}},
+		"a .7z after a .zip": {
+			uploads: uploads{{"a.zip", zipOf(upload{"counter.go@1", counter.text}, upload{"greet.go@1", first})}, {"b.7z@2", sevenZip}},
+			holds:   "folder zip tar moodle",
+		},
+		"a disguised archive": {uploads: uploads{counter, {"a.pdf@20", sevenZip}}, holds: "folder zip tar commit moodle"},
+		"a renamed file":      {uploads: uploads{counter, {"mine.txt@20", first}}, holds: "folder zip tar commit moodle"},
+		"an ignored name":     {uploads: uploads{counter, {"_greet.go", first}}, holds: "folder zip tar commit moodle"},
+		"a placeholder":       {uploads: uploads{counter, {".greet.go.icloud", "bplist"}}, holds: "folder zip tar commit moodle"},
+		"a renamed helper": {
+			uploads:    uploads{counter, greet, {"util.go.txt", "package toy\nvar x int"}},
+			holds:      "folder zip tar commit moodle",
+			ifRejected: true,
+		},
+		"an editor's backup": {uploads: uploads{counter, greet, {"greet.go~", second}}},
+		"no work in other files": {uploads: uploads{
+			counter, {"greet.go.txt", stub}, {"cpu.out", gzipped(t, "samples")}, {"mem.prof", "\x1f\x8b?"},
+			{"a.docx", "PK\x03\x04?"}, {"logs.zip", zipOf(upload{"log.txt", "ok"})}, {".a.pdf.icloud", "bplist"},
+		}},
+		"partial work in the whole course": {uploads: uploads{
+			{"c/go.mod", "module distlabs"}, {"c/lab0-toy/counter.go", counter.text}, {"c/lab0-toy/greet.go", stub},
+			{"c/out/x/a.7z", sevenZip}, {"c/out/x/greet.go.txt", first}, {"c/reference/lab0-toy/greet.go", first},
+		}},
+		"two folders of the same age": {
+			uploads: uploads{{"a/lab0-toy/counter.go", counter.text}, {"a/lab0-toy/greet.go", first}, {"b/lab0-toy/greet.go", second}},
+			holds:   "folder zip tar moodle",
+		},
+	} {
+		dir := t.TempDir()
+		writeUploads(t, filepath.Join(dir, "folder"), tc.uploads...)
+		writeUploads(t, filepath.Join(dir, "moodle", "Ada_1_assignsubmission_file"), tc.uploads...)
+		writeUploads(t, dir, upload{"a.zip", zipOf(tc.uploads...)}, upload{"a.tar", packUploads(t, true, tc.uploads...)})
+		exported, _, err := handin.Discover([]string{filepath.Join(dir, "moodle")}, lab.Dirs())
+		require.NoError(t, err, name)
+		forms := map[string]handin.HandIn{
+			"folder": handin.At(filepath.Join(dir, "folder")),
+			"zip":    handin.At(filepath.Join(dir, "a.zip")),
+			"tar":    handin.At(filepath.Join(dir, "a.tar")),
+			"moodle": exported[0],
+		}
+		if !testing.Short() {
+			w := handintest.NewWork(t)
+			writeUploads(t, w.Dir, tc.uploads...)
+			w.Commit(1, nil)
+			forms["commit"], forms["clone"] = handin.At(w.Bare()), handin.At(w.Dir)
+		}
+		for form, h := range forms {
+			sub, _ := course.Read(h, lab)
+			isHeld := strings.Contains(tc.holds, strings.Replace(form, "clone", "commit", 1))
+			assert.Equal(t, isHeld, sub.Unopened.Why != "", "%s in a %s: %s", name, form, sub.Unopened.Why)
+			assert.Equal(t, isHeld && tc.ifRejected, sub.Unopened.IfRejected, "%s in a %s", name, form)
+			if form == "moodle" && tc.inMoodle != "" {
+				assert.Equal(t, tc.inMoodle, string(sub.Files["greet.go"]), name)
+			}
+			if sub.Files["mine.go"] != nil {
+				assert.NotContains(t, sub.Files, "greet.go", "%s in a %s", name, form)
+			}
+		}
+	}
+}
+
+// A folder's own time is that of the download, so it must not make a newer archive with the same name disappear.
+func TestAnArchiveWithTheNameOfAFolder(t *testing.T) {
+	course := toyCourse(t)
+	lab := &course.Labs[0]
+	reference, err := course.Reference(lab)
+	require.NoError(t, err)
+	work := string(reference["greet.go"])
+	for age, isHeld := range map[string]bool{"@2": true, "@20": false} {
+		dir := t.TempDir()
+		writeUploads(t, dir, upload{"ada/greet.go", work}, upload{"ada/counter.go", string(reference["counter.go"])},
+			upload{"ada.zip" + age, packUploads(t, false, upload{"greet.go", work + "\nvar x int\n"})})
+		_, now := upload{name: "@0"}.split()
+		require.NoError(t, os.Chtimes(filepath.Join(dir, "ada"), now, now))
+		found, _, err := handin.Discover([]string{dir}, lab.Dirs())
+		require.NoError(t, err)
+		require.Equal(t, isHeld, course.Date(found[0], lab).Unopened.Why != "", age)
 	}
 }
