@@ -24,6 +24,10 @@ import (
 func (c *Class) correct(all []decision.Correction) (outdated []string, err error) {
 	for _, by := range all {
 		i := slices.IndexFunc(c.HandIns, func(h handin.HandIn) bool { return h.ID == by.ID })
+		if slices.ContainsFunc(c.discarded, func(h handin.HandIn) bool { return h.ID == by.ID }) {
+			outdated = append(outdated, lapsed(by))
+			continue
+		}
 		if i < 0 {
 			outdated = append(outdated, fmt.Sprintf("the corrected copy for %s, whose submission is not in the export", by.Student))
 			continue

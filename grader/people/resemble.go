@@ -24,25 +24,37 @@ func Resembling(rows []Row, all []Team, found [][]int) map[int][]Member {
 		return like
 	}
 	mentioned := mentions(rows, all, found, free)
-	parts := make(map[Member][][]rune)
-	for _, m := range free {
-		parts[m] = partsOf(all[m.Of].People[m.At].Name)
+	mentioning := make(map[int][]int) // by row: indexes in free
+	parts := make([][][]rune, len(free))
+	named := make(map[uint64][]int) // the indexes in free of those with a person's name, by its initials
+	for n, m := range free {
+		for _, i := range mentioned[m] {
+			mentioning[i] = append(mentioning[i], n)
+		}
+		if parts[n] = partsOf(all[m.Of].People[m.At].Name); parts[n] != nil {
+			named[initials(parts[n])] = append(named[initials(parts[n])], n)
+		}
 	}
 	for i, row := range rows {
 		if len(found[i]) > 1 || row.HandIn != "" {
 			continue
 		}
-		names := [][][]rune{partsOf(row.Name), partsOf(row.Who)}
-		for _, f := range free {
-			p := all[f.Of].People[f.At]
-			resembles := func(name [][]rune) bool {
-				hasLongerName := func(other int) bool { return isPartOf(name, partsOf(cmp.Or(rows[other].Name, rows[other].Who))) }
-				return resemble(name, parts[f]) && !slices.ContainsFunc(mentioned[f], hasLongerName)
+		some := mentioning[i]
+		for _, name := range [][][]rune{partsOf(row.Name), partsOf(row.Who)} {
+			if name == nil || len(found[i]) > 0 {
+				continue
 			}
-			mayBeStudent := len(found[i]) == 0 && !differ(row.Moodle, p.MoodleFolder) && !row.Differs(p)
-			if mayBeStudent && slices.ContainsFunc(names, resembles) || slices.Contains(mentioned[f], i) {
-				like[i] = append(like[i], f)
+			hasLongerName := func(other int) bool { return isPartOf(name, partsOf(cmp.Or(rows[other].Name, rows[other].Who))) }
+			for _, n := range withInitials(named, initials(name)) {
+				p := all[free[n].Of].People[free[n].At]
+				if resemble(name, parts[n]) && !differ(row.Moodle, p.MoodleFolder) && !row.Differs(p) &&
+					!slices.ContainsFunc(mentioned[free[n]], hasLongerName) {
+					some = append(some, n)
+				}
 			}
+		}
+		for _, n := range slices.Compact(slices.Sorted(slices.Values(some))) {
+			like[i] = append(like[i], free[n])
 		}
 		if len(found[i]) == 1 && like[i] != nil && len(all[found[i][0]].People) > 0 {
 			_, at := row.Student(all[found[i][0]])
@@ -50,6 +62,17 @@ func Resembling(rows []Row, all []Team, found [][]int) map[int][]Member {
 		}
 	}
 	return like
+}
+
+// withInitials returns the names that could resemble one with some initials, so that a large class needn't compare all
+// pairs of names.
+func withInitials(named map[uint64][]int, own uint64) (found []int) {
+	for theirs, some := range named {
+		if own&^theirs == 0 || theirs&^own == 0 {
+			found = append(found, some...)
+		}
+	}
+	return found
 }
 
 // isPartOf reports whether another name has all of a name's words, and more.

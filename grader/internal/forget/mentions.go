@@ -53,7 +53,21 @@ func (f *eraser) printUnmatched(reports []*storedReport) {
 					say.Plain(g.Student), r.dir)
 			}
 		}
+		for _, name := range f.discardedIn(r) {
+			fmt.Printf("not deleted: the upload %q wasn't graded in %s, but may also be the student's. If it is, delete it yourself\n",
+				say.Plain(name), r.dir)
+		}
 	}
+}
+
+// discardedIn returns the names of the student's other attempts, which a report hasn't graded.
+func (f *eraser) discardedIn(r *storedReport) (names []string) {
+	for _, s := range slices.Concat(r.record.Students, r.record.Former) {
+		if s.Identity().Is(f.person) {
+			names = append(names, s.Discarded...)
+		}
+	}
+	return names
 }
 
 // readText replaces a buffer's contents by a file's, and returns false if the file is unreadable or binary. It stops at

@@ -278,7 +278,9 @@ func (r *storedReport) rewrite(course *trial.Course, f *eraser) error {
 		isAboutCommit := func(name string) bool {
 			return strings.HasPrefix(line, name+": ") || strings.Contains(line, "-commit '"+name+"=")
 		}
-		return f.isMentionedIn([]byte(line)) || slices.ContainsFunc(names, isAboutCommit)
+		isNamed := func(upload string) bool { return containsWord([]byte(line), []byte(upload)) }
+		return f.isMentionedIn([]byte(line)) || slices.ContainsFunc(names, isAboutCommit) ||
+			slices.ContainsFunc(f.discardedIn(r), isNamed)
 	}
 	r.kept.LeftOut = slices.DeleteFunc(r.kept.LeftOut, mentionsStudent)
 	r.kept.Paths = slices.DeleteFunc(r.kept.Paths, func(path string) bool {

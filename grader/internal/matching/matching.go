@@ -243,5 +243,6 @@ func (m *Matching) Unmatched() (indexes []int) {
 }
 
 func (u *Upload) isUnmatched() bool {
-	return u.owners == nil && !slices.ContainsFunc(u.claimants, (*Place).HasOpenChoice)
+	awaits := func(p *Place) bool { return p.HasOpenChoice() || slices.Contains(p.Uncovered, u) }
+	return u.owners == nil && !slices.ContainsFunc(u.claimants, awaits)
 }

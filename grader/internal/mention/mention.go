@@ -61,17 +61,20 @@ func NewIndex(students []Student, submissions []string) *Index {
 
 func commonWords(submissions []string) map[string]bool {
 	const mostCopies = 3 // in a small batch, one student's copies could be the majority
-	uses := make(map[string]int)
-	isCommon := make(map[string]bool)
+	namesWith := make(map[string]map[string]bool) // without short numbers, so that numbered copies count once
 	for _, name := range submissions {
-		seen := make(map[string]bool)
-		for _, w := range wordsOf(name) {
-			seen[w.text()] = true
+		words := wordsOf(name)
+		stem := slices.DeleteFunc(slices.Clone(words), func(w word) bool { return phrase{w}.isShortNumber() }).keys()[0]
+		for _, w := range words {
+			if namesWith[w.text()] == nil {
+				namesWith[w.text()] = make(map[string]bool)
+			}
+			namesWith[w.text()][stem] = true
 		}
-		for text := range seen {
-			uses[text]++
-			isCommon[text] = uses[text] > max(mostCopies, len(submissions)/2)
-		}
+	}
+	isCommon := make(map[string]bool)
+	for text, names := range namesWith {
+		isCommon[text] = len(names) > max(mostCopies, len(submissions)/2)
 	}
 	return isCommon
 }

@@ -46,6 +46,8 @@ func TestMentions(t *testing.T) {
 func TestCommonWordsDoNotCount(t *testing.T) {
 	require.Equal(t, []int{0, 4}, NewIndex(class, nil).In("aquill-raft"))
 	require.Equal(t, []int{0}, NewIndex(class, []string{"aquill-raft", "b-raft", "c-raft", "d-raft", "e"}).In("aquill-raft"))
+	copies := []string{"aquill", "aquill(2)", "aquill(3)", "aquill(4)", "b"}
+	require.Equal(t, []int{0}, NewIndex(class, copies).In("aquill(4)"), "numbered copies count once")
 }
 
 func TestPartOfAName(t *testing.T) {

@@ -35,14 +35,17 @@ type Student struct {
 	// Uncovered lists the uploads that may be the student's newest work, although HandIn doesn't name them.
 	Uncovered []Upload `json:"uncovered,omitempty"`
 
+	// Discarded names the student's uploads that weren't graded because of HandIn.
+	Discarded []string `json:"discarded,omitempty"`
+
 	// Submission is the [Key] of the student's submission, or "" if none was matched.
 	Submission string `json:"submission,omitempty"`
 
 	// Unclear explains why it is not known which submission is the student's, or is "".
 	Unclear string `json:"unclear,omitempty"`
 
-	// HasCandidates is true if Unclear is set because the names of some submissions point to the student. IsSuggested is
-	// true if the copy of the roster suggests one of them; see [Doubts.SuggestedRoster].
+	// HasCandidates is true if the student has no submission yet, but the names of some uploads point to the student.
+	// IsSuggested is true if Unclear is set, and the copy of the roster suggests one of them; see [Doubts.SuggestedRoster].
 	HasCandidates bool `json:"candidates,omitempty"`
 	IsSuggested   bool `json:"suggested,omitempty"`
 
@@ -175,8 +178,13 @@ func studentsOf(m *matching.Matching, grades []*marks.Grade) (students []*Studen
 			HandIn:        p.Row.HandIn,
 			Covered:       p.Covered,
 			Unclear:       p.Unclear,
-			HasCandidates: p.HasOpenChoice(),
+			HasCandidates: p.HasOpenChoice() || p.Match == nil && p.Uncovered != nil,
 			IsSuggested:   p.HasOpenChoice() && p.Suggested != nil,
+		}
+		for _, u := range p.Candidates {
+			if u.Index < 0 {
+				s.Discarded = append(s.Discarded, u.Name())
+			}
 		}
 		for _, u := range p.Uncovered {
 			s.Uncovered = append(s.Uncovered, Upload{Name: u.Name(), Key: u.Key(), IsSuggested: u == p.Suggested})

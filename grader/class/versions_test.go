@@ -1,0 +1,131 @@
+package class
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"distlabs/grader/internal/record"
+	"distlabs/grader/people"
+	"distlabs/grader/trial/trialtest"
+)
+
+// upload writes work with full points, some hours after the semester began. Uploads with the same word are identical.
+func (o *office) upload(name, word string, hours int) {
+	text := fmt.Sprintf("package toy\n\nfunc Greet() string { return %q }\n", word)
+	o.write("export/"+name+"/greet.go", text, semesterBegin.Add(time.Duration(hours)*time.Hour))
+}
+
+// gradeCells grades with Ada's and Cleo's hand_in cells, and returns their final points.
+func (o *office) gradeCells(ada, cleo string) []int {
+	o.uncertain = true
+	o.gradeClass(fmt.Sprintf(typedRoster, ada, "", cleo), "2020-12-20")
+	final := o.finalColumn()
+	return []int{final[0], final[2]}
+}
+
+func TestWhichUploadsACellCovers(t *testing.T) {
+	for _, tc := range []struct {
+		name, word    string
+		hours         int // the chosen upload has 10
+		first, second int // Ada's points if the other upload is there in the first grading, or arrives after it
+	}{
+		{"older", "other", 5, 10, 10},
+		{"newer", "other", 15, held, held},
+		{"in unknown order", "other", 10, 10, held},
+		{"identical", "chosen", 15, 10, 10},
+	} {
+		t.Run(tc.name, func(t *testing.T) {
+			o := newOffice(t, "final/greet.go", "cleo/greet.go")
+			o.upload("ada_lab0", "chosen", 10)
+			o.upload("ada_lab0 (1)", tc.word, tc.hours)
+			require.Equal(t, tc.first, o.gradeCells("ada_lab0", "")[0])
+			require.Equal(t, tc.first, o.gradeCells("", "")[0], "with the stored cell")
+
+			o = newOffice(t, "final/greet.go", "cleo/greet.go")
+			o.upload("ada_lab0", "chosen", 10)
+			o.gradeCells("ada_lab0", "")
+			o.upload("ada_lab0", "chosen", 20) // downloading it again doesn't make it newer
+			o.upload("ada_lab0 (1)", tc.word, tc.hours)
+			require.Equal(t, tc.second, o.gradeCells("ada_lab0", "")[0])
+		})
+	}
+}
+
+func TestOnlyNewContentsEndAConfirmation(t *testing.T) {
+	o := newOffice(t, "final/greet.go", "cleo/greet.go")
+	o.upload("ada_lab0", "first", 1)
+	o.upload("ada_lab0 (1)", "second", 2)
+	require.Equal(t, held, o.gradeCells("ada_lab0", "")[0])
+	o.confirm("ada")
+
+	o.upload("ada_lab0 (1)", "second", 3)
+	o.write("export/ada_report/report.pdf", "%PDF", time.Now())
+	require.Equal(t, 10, o.gradeCells("ada_lab0", "")[0])
+
+	o.upload("ada_lab0 (1)", "third", 4)
+	require.Equal(t, held, o.gradeCells("ada_lab0", "")[0])
+
+	o.upload("ada_lab0", "fourth", 5)
+	require.Equal(t, 10, o.gradeCells("ada_lab0", "")[0], "overwriting the chosen upload is a resubmission")
+}
+
+func TestTheNewestUploadWithWorkIsSuggested(t *testing.T) {
+	for hours, want := range map[int]string{1: "ada_b", 2: "", 3: "ada_a"} {
+		o := newOffice(t, "final/greet.go", "cleo_lab0/greet.go")
+		o.upload("ada_a", "a", hours)
+		o.upload("ada_b", "b", 2)
+		o.write("export/ada_c/greet.go", trialtest.ReadText(t, o.course.Path("lab0-toy/greet.go")), time.Now())
+		require.Equal(t, held, o.gradeCells("", "")[0])
+		copied, err := people.Read(filepath.Join(o.out, "roster.csv"))
+		require.NoError(t, err)
+		require.Equal(t, want, copied.Rows[0].HandIn)
+	}
+}
+
+func TestALaterUploadHoldsBothPartners(t *testing.T) {
+	o := newOffice(t, "final/greet.go")
+	o.upload("team1", "first", 1)
+	o.gradeCells("team1", "team1")
+	o.upload("ada_fixed", "second", 2)
+	require.Equal(t, []int{held, held}, o.gradeCells("team1", "team1"))
+	o.confirm("cleo")
+	require.Equal(t, []int{10, 10}, o.gradeCells("team1", "team1"))
+
+	o.upload("team1 (2)", "third", 3)
+	o.gradeCells("team1", "team1")
+	for range 2 {
+		require.Equal(t, []int{10, held}, o.gradeCells("team1 (2)", "team1"))
+	}
+	require.Equal(t, []int{10, 10}, o.gradeCells("team1 (2)", "team1 (2)"))
+}
+
+// Cleo's folder mentions Ada's login.
+func TestAClassmatesCellLiftsTheHold(t *testing.T) {
+	o := newOffice(t, "final/greet.go")
+	o.upload("first", "first", 1)
+	o.gradeCells("first", "")
+	o.upload("thanks_ada", "second", 2)
+	require.Equal(t, held, o.gradeCells("first", "")[0])
+	require.Equal(t, []int{10, 10}, o.gradeCells("first", "thanks_ada"))
+}
+
+// Version 0.18 didn't store what a cell covered.
+func TestAnOlderCellCoversWhatIsNotKnownToBeNewer(t *testing.T) {
+	for hours, want := range map[int]int{1: 10, 2: held} {
+		o := newOffice(t, "final/greet.go", "cleo/greet.go")
+		o.upload("ada_a", "a", 1)
+		o.upload("ada_b", "b", hours)
+		o.gradeCells("", "")
+		file := filepath.Join(o.out, record.File)
+		older := regexp.MustCompile(`"(versions|candidates|unclear)"`).ReplaceAllString(trialtest.ReadText(t, file), `"no_$1"`)
+		older = regexp.MustCompile(`"name": "Ada Quill",`).ReplaceAllString(older, `$0 "hand_in": "ada_a", "submission": "ada_a",`)
+		require.NoError(t, os.WriteFile(file, []byte(older), 0o644))
+		require.Equal(t, want, o.gradeCells("ada_a", "")[0])
+	}
+}
