@@ -1,6 +1,7 @@
 package class
 
 import (
+	"errors"
 	"fmt"
 	"maps"
 	"os"
@@ -14,6 +15,7 @@ import (
 	"distlabs/grader/disk"
 	"distlabs/grader/handin"
 	"distlabs/grader/internal/charset"
+	"distlabs/grader/internal/stubtext"
 	"distlabs/grader/marks"
 	"distlabs/labrpc/source"
 )
@@ -43,6 +45,9 @@ func (c *Class) copy(own handin.HandIn, files []string, to string, by *decision.
 			text = decoded // some editors on Windows save UTF-16
 		}
 		name := c.nameFor(file, text, work, stubs)
+		if len(files) > 1 && all[name] != nil && stubs[name] != nil && stubtext.Untouched(text, stubs[name]) {
+			continue // it came along with a whole folder, and must not replace the student's work
+		}
 		if slices.Contains(by.Files, name) {
 			return fmt.Errorf("%s and another of the files are both versions of %s; pass only one of them", file, name)
 		}
@@ -59,6 +64,9 @@ func (c *Class) copy(own handin.HandIn, files []string, to string, by *decision.
 		by.Changed = append(by.Changed, decision.Changes(name, all[name], text)...)
 		all[name] = text
 		by.Files = append(by.Files, name)
+	}
+	if by.Files == nil {
+		return errors.New("all of the files are unchanged stubs, so there is nothing to correct")
 	}
 	for _, name := range slices.Sorted(maps.Keys(all)) {
 		if !slices.Contains(by.Files, name) && isAbsorbed(name, all, by.Files) {

@@ -322,7 +322,18 @@ func (g *git) fetch(all map[*file]gitFile, wanted map[*file]bool, keep func(*fil
 			files = append(files, in)
 		}
 	}
-	return g.read(files, maxAllFiles, func(i int, text []byte) error { return keep(order[i], bytes.NewReader(text)) })
+	for len(files) > 0 { // keep decides whether they are too large together
+		n := 0
+		for size := 0; n < len(files) && size+files[n].size <= maxAllFiles; n++ {
+			size += files[n].size
+		}
+		keepOne := func(i int, text []byte) error { return keep(order[i], bytes.NewReader(text)) }
+		if err := g.read(files[:n], maxAllFiles, keepOne); err != nil {
+			return err
+		}
+		order, files = order[n:], files[n:]
+	}
+	return nil
 }
 
 // read reads files with one command, and calls keep with each index and text. most limits their total size in bytes.

@@ -169,9 +169,11 @@ func (s *search) inOtherVersions() (found []finding) {
 		isUsed[v.tree.in] = isUsed[v.tree.in] || isInLab(v)
 	}
 	hasCompeted := func(v version) bool {
+		own := path.Dir(v.name)
 		for dir, lab := range t.Labs {
-			isAsDeep := strings.Count(dir, "/") == strings.Count(path.Dir(v.name), "/")
-			if path.Base(dir) == lab && path.Base(path.Dir(v.name)) == lab && isAsDeep && !s.isCommit {
+			isNamesake := path.Base(dir) == lab && path.Base(own) == lab && strings.Count(dir, "/") == strings.Count(own, "/")
+			isOtherAttempt := attemptIn(own) != "" && attemptIn(dir) != "" && attemptIn(own) != attemptIn(dir)
+			if (isNamesake || isOtherAttempt) && !s.isCommit {
 				return true
 			}
 		}
@@ -200,6 +202,16 @@ func (s *search) inOtherVersions() (found []finding) {
 		}
 	}
 	return found
+}
+
+// attemptIn returns the folder on a path that is named like "Version 2", or "".
+func attemptIn(dir string) string {
+	for name := range strings.SplitSeq(dir, "/") {
+		if versionFolder.MatchString(name) {
+			return name
+		}
+	}
+	return ""
 }
 
 // studentVersions returns all versions of the .go files that could belong to the labs. They may not have been read yet.
@@ -288,6 +300,7 @@ func (s *search) inOtherFiles(t *Tree) (found []finding) {
 		case f.isFromCourse():
 		case inCloud(path.Base(f.name)):
 			found = append(found, s.inPlaceholder(f)...)
+		case s.isCommit && !isPacked[f] && !isNamedLikeCode && len(wanted) >= maxGoFiles: // they are probably logs
 		case isNamedLikeCode || s.couldHideWork(f):
 			wanted[f] = true
 		}

@@ -22,7 +22,7 @@ func (f gradeFacts) aboutUnopened() questions {
 }
 
 // couldGainFrom reports whether a result lacks points, and has unopened work that the staff haven't dealt with. A
-// corrected result with full points still counts, because they weren't earned by the student's newest work.
+// correction deals only with the work that was there, so later work holds a corrected result even at full points.
 func couldGainFrom(g *marks.Grade, work handin.Unopened) bool {
 	isRejected := g.Trouble != nil || g.Refused() != nil
 	if work.Why == "" || work.IfRejected && !isRejected || allDecided(g) {

@@ -210,6 +210,10 @@ func TestUnreadWorkBesideOtherFiles(t *testing.T) {
 			{"c/go.mod", "module distlabs"}, {"c/lab0-toy/counter.go", counter.text}, {"c/lab0-toy/greet.go", stub},
 			{"c/out/x/a.7z", sevenZip}, {"c/out/x/greet.go.txt", first}, {"c/reference/lab0-toy/greet.go", first},
 		}},
+		"a newer attempt without the lab's folder": {
+			uploads: uploads{{"v1/lab0-toy/counter.go", counter.text}, {"v1/lab0-toy/greet.go", first}, {"v2/greet.go@2", second}},
+			holds:   "folder zip tar moodle",
+		},
 		"two folders of the same age": {
 			uploads: uploads{{"a/lab0-toy/counter.go", counter.text}, {"a/lab0-toy/greet.go", first}, {"b/lab0-toy/greet.go", second}},
 			holds:   "folder zip tar moodle",
