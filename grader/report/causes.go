@@ -117,7 +117,7 @@ var (
 		isAboutPoints: true,
 	}
 	fallen = cause{
-		reason:        "the grade was already final, but the same files now get a lower one",
+		reason:        "the same files now earn less than they did when the grade was final",
 		advice:        `To keep the earlier grades, follow "Finish a lab with its released tests" in grader/docs/adapting.md`,
 		command:       "-replace everybody",
 		isOneDecision: true,
