@@ -14,6 +14,7 @@ import (
 
 	"distlabs/grader/internal/locate"
 	"distlabs/grader/internal/mention"
+	"distlabs/grader/marks"
 	"distlabs/grader/say"
 )
 
@@ -54,6 +55,9 @@ func (f *eraser) printUnmatched(reports []*storedReport) {
 			}
 		}
 		for _, name := range f.discardedIn(r) {
+			if slices.ContainsFunc(r.grades, func(g *marks.Grade) bool { return g.Roster == nil && g.Student == name }) {
+				continue // an earlier grading has its result, so it was named above
+			}
 			fmt.Printf("not deleted: the upload %q wasn't graded in %s, but may also be the student's. If it is, delete it yourself\n",
 				say.Plain(name), r.dir)
 		}

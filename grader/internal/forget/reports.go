@@ -45,7 +45,8 @@ type storedReport struct {
 
 	// results holds what is deleted: grade, and the results of the same submission under other names. It is nil if the
 	// submission is a group's.
-	results []*marks.Grade
+	results   []*marks.Grade
+	discarded []*marks.Grade // the results of attempts that no longer count; their uploads are not deleted
 }
 
 func (r *storedReport) hasStudent() bool { return r.grade != nil || r.listed }
@@ -181,6 +182,12 @@ func (f *eraser) read(r *storedReport, reports []*storedReport) error {
 	if i := slices.IndexFunc(grades, isPlanned); i >= 0 && found == nil {
 		found = []*marks.Grade{grades[i]}
 	}
+	// The report keeps the card of an attempt that counted until the staff chose another.
+	isDiscarded := func(g *marks.Grade) bool { return slices.Contains(f.discardedIn(r), g.Student) }
+	if current := slices.DeleteFunc(slices.Clone(found), isDiscarded); len(current) > 0 {
+		r.discarded = slices.DeleteFunc(found, func(g *marks.Grade) bool { return !isDiscarded(g) || len(authorsOf(g)) > 1 })
+		found = current
+	}
 	isOther := func(g *marks.Grade) bool { return g != found[0] && (g.ID == "" || g.ID != found[0].ID) }
 	if slices.ContainsFunc(found, isOther) {
 		_, err := report.Find(grades, r.student)
@@ -197,7 +204,7 @@ func (f *eraser) read(r *storedReport, reports []*storedReport) error {
 	for _, p := range authors {
 		f.person = f.person.Merge(p.AcrossAssignments())
 	}
-	r.results = slices.DeleteFunc(grades, isOther)
+	r.results = slices.Concat(r.discarded, slices.DeleteFunc(grades, isOther))
 	for _, g := range r.results {
 		f.submissionNames = append(f.submissionNames, g.Student)
 	}
@@ -317,6 +324,9 @@ func (r *storedReport) rewrite(course *trial.Course, f *eraser) error {
 	}
 	for _, p := range append(pages.Record.Find(r.student), f.person) {
 		forgotten = append(forgotten, pages.Record.Forget(p, submission)...)
+	}
+	for _, g := range r.discarded {
+		delete(pages.Record.Submissions, record.Key(g))
 	}
 	for _, p := range forgotten {
 		pages.Uploads.Forget(p)

@@ -25,7 +25,7 @@ func (f *eraser) addFetchRecords(reports []*storedReport) {
 		if r.kept == nil || r.isSpared {
 			continue
 		}
-		for _, g := range r.results {
+		for _, g := range r.countedResults() {
 			name := filepath.Base(r.pathOf(g))
 			for _, clone := range r.kept.Paths { // each is a clone, or a folder of clones
 				if filepath.Base(clone) != name || disk.Exists(fetch.RecordFolder(filepath.Join(clone, name))) {
@@ -105,7 +105,7 @@ func (f *eraser) addSubmissions(course *trial.Course, reports []*storedReport) {
 			if err != nil {
 				return nil
 			}
-			for _, g := range r.results {
+			for _, g := range r.countedResults() {
 				if h, isFound := r.kept.SubmissionOf(g, lab); isFound && f.mayErase(course, h.Path) {
 					return &h
 				}
@@ -151,4 +151,9 @@ func (f *eraser) mayErase(course *trial.Course, path string) bool {
 	containsOurs := locate.IsBelow(abs, course.Root) || locate.IsBelow(abs, reports)
 	inCourse := slices.ContainsFunc(parts, func(part string) bool { return locate.IsBelow(part, abs) })
 	return !containsOurs && !inCourse
+}
+
+// countedResults returns the student's results in a report, without the discarded attempts.
+func (r *storedReport) countedResults() []*marks.Grade {
+	return slices.DeleteFunc(slices.Clone(r.results), func(g *marks.Grade) bool { return slices.Contains(r.discarded, g) })
 }
