@@ -208,13 +208,14 @@ func TestStudentsMerge(t *testing.T) {
 
 // Students are told once about each correction of a released stub, and can read its new text from then on.
 func TestStudentsLearnOfCorrectedStubs(t *testing.T) {
-	const stub, copied = "lab1-toy/toy.go", "corrected/lab1-toy/toy.go.txt"
+	const stub, copied = "lab1-toy/toy.go", "handouts/corrected/lab1-toy/toy.go.txt"
 	c := newCheckout(t)
 	frozen := string(c.Tree[stub])
 	release := func(text string) Grown {
 		c.Tree[stub] = []byte(text)
 		next, err := c.Next(t.Context(), c.Repository, "student", Options{})
 		require.NoError(t, err)
+		require.NoError(t, next.AddSite())
 		grown, err := next.Grow(t.Context(), c.Repository, "student", c.head)
 		require.NoError(t, err)
 		return grown

@@ -8,8 +8,9 @@ import (
 
 // A released stub never changes on the branch, because students are working in that file. If the course corrects the
 // stub, its new text is released as a separate file. That file isn't Go source, so it is neither compiled nor graded.
+// It is among the handouts, so that the grader doesn't mistake it for a student's misnamed file.
 const (
-	correctedFolder = "corrected/"
+	correctedFolder = "handouts/corrected/"
 	correctedSuffix = ".txt"
 )
 
