@@ -28,7 +28,7 @@
 //
 // An outcome is stored under a key of everything that it depends on (keys.go), so no run is executed twice.
 // Which runs are missing follows from the stored outcomes alone. So every process gets the same answer, and a
-// grading that was interrupted resumes where it stopped.
+// grading that was interrupted resumes where it stopped. Lint's warnings are stored in the same way (warnings.go).
 //
 // # Labs that build on others
 //

@@ -72,30 +72,31 @@ func (g *Grading) enqueueVersion(ctx context.Context, h handin.HandIn, scratch s
 	if g.usesReference(sub) {
 		all = append(all, g.prepare(ctx, marks.Reference, sub, nil, filepath.Join(scratch, string(marks.Reference))))
 	}
-	var tasks []*Task
+	var runnable []*prepared
 	for _, p := range all {
 		if p.err == nil {
-			tasks = append(tasks, p.task)
+			runnable = append(runnable, p)
 		} else if trouble := new(marks.Trouble); !errors.As(p.err, &trouble) && ctx.Err() == nil {
 			q.Faults = append(q.Faults, sub.Student+": "+g.Course.Shorten(p.err.Error()))
 		}
 	}
-	if len(tasks) > 0 && q.Nothing > 0 { // the student's first task
+	if len(runnable) > 0 && q.Nothing > 0 { // the student's first task
 		q.Nothing = 0
-		if err := g.Store.Replace(ctx, g.Batch, sub.Student, tasks[0].Key); err != nil {
+		if err := g.Store.Replace(ctx, g.Batch, sub.Student, runnable[0].task.Key); err != nil {
 			return err
 		}
 	}
-	if len(tasks) == 2 {
-		tasks[0].Then = tasks[1].Key
+	if len(runnable) == 2 {
+		runnable[0].task.Then = runnable[1].task.Key
 	}
-	for _, t := range tasks {
-		if err := g.Store.PutTask(ctx, g.Batch, sub.Student, t.stored(), t.planned()); err != nil {
+	for _, p := range runnable {
+		if err := g.Store.PutTask(ctx, g.Batch, sub.Student, p.task.stored(), p.task.planned()); err != nil {
 			return err
 		}
 	}
-	for _, t := range tasks {
-		now, err := t.standing(ctx, g.Store)
+	for _, p := range runnable {
+		t := p.task
+		now, err := p.standing(ctx, g.Store)
 		if err != nil {
 			return err
 		}

@@ -150,7 +150,7 @@ func (s *Standing) continues(t *Task) bool {
 	return s.Left == 0 && t.Then != "" && t.lab().Counts.NeedsReference(s.Grade)
 }
 
-// standing returns the progress of the task.
+// standing returns the progress of the task. Its outcomes hold only the fields that the score depends on.
 func (t *Task) standing(ctx context.Context, s *store.Store) (*Standing, error) {
 	known, err := s.Results(ctx, t.Suite)
 	if err != nil {
@@ -159,13 +159,18 @@ func (t *Task) standing(ctx context.Context, s *store.Store) (*Standing, error) 
 	return t.standingOf(known)
 }
 
-// results returns the complete outcomes of the runs that count.
-func (t *Task) results(ctx context.Context, s *store.Store) (marks.Results, error) {
+// detailedStanding is like standing, but it reads the complete outcomes.
+func (t *Task) detailedStanding(ctx context.Context, s *store.Store) (*Standing, error) {
 	known, err := s.Outcomes(ctx, t.Suite)
 	if err != nil {
 		return nil, err
 	}
-	now, err := t.standingOf(known)
+	return t.standingOf(known)
+}
+
+// results returns the complete outcomes of the runs that count.
+func (t *Task) results(ctx context.Context, s *store.Store) (marks.Results, error) {
+	now, err := t.detailedStanding(ctx, s)
 	if err != nil {
 		return nil, err
 	}
