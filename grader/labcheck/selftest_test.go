@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"distlabs/grader/internal/skipped"
 	"distlabs/grader/marks"
 	"distlabs/grader/sandbox"
 	"distlabs/grader/trial"
@@ -21,7 +22,7 @@ func confined(t *testing.T, tier string) (course *trial.Course, scratch string) 
 	course = theCourse(t)
 	box, err := sandbox.Find(t.Context(), tier)
 	if err != nil {
-		t.Skipf("this sandbox does not work here: %v", err)
+		skipped.Because(t, "this sandbox does not work here: %v", err)
 	}
 	scratch, err = sandbox.Scratch()
 	require.NoError(t, err)

@@ -10,6 +10,8 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"distlabs/grader/internal/skipped"
 )
 
 func init() {
@@ -52,10 +54,10 @@ func standIn(t *testing.T, script string) {
 func TestOlderBubblewrap(t *testing.T) {
 	installed, err := exec.LookPath("bwrap")
 	if err != nil {
-		t.Skip("bubblewrap is not installed")
+		skipped.Because(t, "bubblewrap is not installed")
 	}
 	if _, err := Find(t.Context(), "bubblewrap"); err != nil {
-		t.Skipf("bubblewrap does not work here: %v", err)
+		skipped.Because(t, "bubblewrap does not work here: %v", err)
 	}
 	program, box, dir := boxOfOurs(t)
 	for version, lacks := range map[string]string{

@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"distlabs/grader/internal/skipped"
 )
 
 func init() {
@@ -20,7 +22,7 @@ func TestTheLastValueOfAVariableCounts(t *testing.T) {
 		t.Run(tier, func(t *testing.T) {
 			s, err := Find(t.Context(), tier)
 			if err != nil {
-				t.Skipf("this sandbox does not work here: %v", err)
+				skipped.Because(t, "this sandbox does not work here: %v", err)
 			}
 			program, box, dir := boxOfOurs(t)
 			cmd := exec.Command(program)

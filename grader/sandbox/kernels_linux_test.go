@@ -15,6 +15,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 	"golang.org/x/sys/unix"
+
+	"distlabs/grader/internal/skipped"
 )
 
 func init() {
@@ -118,7 +120,7 @@ func TestMaskedProc(t *testing.T) {
 	cmd.Stderr = &complaint
 	out, err := cmd.Output()
 	if errors.Is(err, unix.EPERM) {
-		t.Skipf("this machine allows no user namespaces: %v", err)
+		skipped.Because(t, "this machine allows no user namespaces: %v", err)
 	}
 	require.NoError(t, err, complaint.String())
 	require.Equal(t, want, string(out), complaint.String())

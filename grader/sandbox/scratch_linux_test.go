@@ -11,6 +11,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 	"golang.org/x/sys/unix"
+
+	"distlabs/grader/internal/skipped"
 )
 
 func init() {
@@ -64,7 +66,7 @@ func TestFolderWithoutPrograms(t *testing.T) {
 	}
 	out, err := cmd.Output()
 	if errors.Is(err, unix.EPERM) {
-		t.Skipf("this machine allows no user namespaces: %v", err)
+		skipped.Because(t, "this machine allows no user namespaces: %v", err)
 	}
 	require.NoError(t, err)
 	require.Equal(t, other+"\ntrue\n", string(out))
@@ -72,11 +74,9 @@ func TestFolderWithoutPrograms(t *testing.T) {
 
 // If the grader runs as root, all users can enter the folder, unless there is no such one.
 func TestFolderOfRoot(t *testing.T) {
-	if os.Getuid() != 0 {
-		t.Skip("only root can give boxes their own users")
-	}
+	skipped.UnlessRoot(t)
 	if !openToAll("/var/tmp") {
-		t.Skip("/var/tmp is closed")
+		skipped.Because(t, "/var/tmp is closed")
 	}
 	t.Setenv("TMPDIR", t.TempDir()) // other users cannot access it
 	dir, err := Scratch()

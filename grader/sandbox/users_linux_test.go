@@ -1,17 +1,16 @@
 package sandbox
 
 import (
-	"os"
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"distlabs/grader/internal/skipped"
 )
 
 // Two boxes never have the same user, also if they belong to different graders on one machine.
 func TestAUserIsLentOnce(t *testing.T) {
-	if os.Getuid() != 0 {
-		t.Skip("only root can give boxes their own users")
-	}
+	skipped.UnlessRoot(t)
 	first, done, err := lend(Box{Own: true})
 	require.NoError(t, err)
 	defer done()
