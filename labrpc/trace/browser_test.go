@@ -65,6 +65,7 @@ func TestPagesInABrowser(t *testing.T) {
 		"browser zoom":            survivesZoom,
 		"the keyboard":            continuesFromTheEvidence,
 		"colours":                 coloursRolesAlike,
+		"contrast":                keepsItsContrast,
 		"accessibility":           passesTheAudit,
 	} {
 		t.Run(name, func(t *testing.T) { test(t, b) })

@@ -134,6 +134,7 @@ func zooms(t *testing.T, l large) {
 	require.True(t, inSight(p, v))
 	require.Less(t, p.Count("#plot *"), drawnMost, "the whole run is drawn with fewer marks")
 	require.NotZero(t, p.Count(".crowd"))
+	require.Empty(t, p.Eval(paleElements))
 	require.Equal(t, kindCounts(tr)[trace.Crash], p.Count(".ev.crash"), "rare events are always drawn")
 	require.Contains(t, p.Text("#status"), "crowded")
 	fits := p.Eval(`(s => s.scrollHeight <= s.clientHeight + 1)(document.getElementById("scroll"))`)
