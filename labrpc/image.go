@@ -1,8 +1,8 @@
 package labrpc
 
 import (
-	"bytes"
 	"fmt"
+	"unsafe"
 
 	"distlabs/labrpc/trace"
 )
@@ -51,7 +51,9 @@ func (i *Image) next(state, snapshot []byte) *Image {
 //
 //go:norace
 func shareOrClone(old, data []byte) []byte {
-	if len(data) > 0 && bytes.Equal(old, data) {
+	// Despite go:norace, the race detector would check every byte in bytes.Equal or in a conversion to a string.
+	// Save has already reported its read of data.
+	if len(data) > 0 && unsafe.String(unsafe.SliceData(old), len(old)) == unsafe.String(&data[0], len(data)) {
 		return old
 	}
 	return clone(data)
