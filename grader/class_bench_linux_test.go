@@ -34,6 +34,9 @@ func BenchmarkClass(b *testing.B) {
 			c.measure("forget", "forget", "-yes", "s8@example.org")
 		})
 	}
+	for _, students := range []int{150, 1500} {
+		b.Run(fmt.Sprint("unmatched=", students), func(b *testing.B) { measureUnmatched(b, students) })
+	}
 	b.Run("busy", func(b *testing.B) {
 		c := newMeasuredClass(b, 150)
 		for range 16 {
@@ -49,6 +52,39 @@ func BenchmarkClass(b *testing.B) {
 	})
 }
 
+// measureUnmatched grades a class with a typed roster, first with folder names that match it, and then with names that
+// don't. One kind of name contains the student's ID, and the other resembles nobody. The folders are empty, so that the
+// time for matching stands out.
+func measureUnmatched(b *testing.B, students int) {
+	c := newMeasuredCourse(b)
+	letters := func(n int) string {
+		return strings.Map(func(digit rune) rune { return digit - '0' + 'a' }, strconv.Itoa(n))
+	}
+	const firstID = 20230001
+	roster := []byte("name,student ID\n")
+	for id := firstID; id < firstID+students; id++ {
+		roster = fmt.Appendf(roster, "A%s B%[1]s,%d\n", letters(id), id)
+	}
+	require.NoError(b, os.WriteFile(filepath.Join(c.dir, "list.csv"), roster, 0o644))
+	for _, class := range []struct {
+		name   string
+		folder func(id int) string
+	}{
+		{"matched", strconv.Itoa},
+		{"similar", func(id int) string { return fmt.Sprint(id, "_lab1") }},
+		{"unknown", func(id int) string { return "upload-" + letters(id-firstID) }},
+	} {
+		// One name always matches, because a roster that matches nobody looks like another class's.
+		require.NoError(b, os.MkdirAll(filepath.Join(c.dir, class.name, strconv.Itoa(firstID)), 0o755))
+		for id := firstID + 1; id < firstID+students; id++ {
+			require.NoError(b, os.MkdirAll(filepath.Join(c.dir, class.name, class.folder(id)), 0o755))
+		}
+		const format = "grade -unsafe -lab lab1-clocks -parts 1C -jobs 2 -runs 1 -db warm-up/grader.db -roster list.csv -o out-%s %[1]s"
+		c.proof = "out-" + class.name + "/grades.csv"
+		c.measure(class.name, strings.Fields(fmt.Sprintf(format, class.name))...)
+	}
+}
+
 var classRuns = flag.Int("class.runs", 20, "the runs of each test in BenchmarkClass")
 
 // A measuredClass is a folder with submissions, a grading worksheet and a grader.
@@ -56,9 +92,13 @@ type measuredClass struct {
 	b   *testing.B
 	dir string
 	env []string
+
+	// proof is set if the grader may exit with an error because it holds grades. The command must write this file instead.
+	proof string
 }
 
-func newMeasuredClass(b *testing.B, students int) *measuredClass {
+// newMeasuredCourse returns a folder with a grader and the sample submissions, but without a class.
+func newMeasuredCourse(b *testing.B) *measuredClass {
 	root, err := filepath.Abs("..")
 	require.NoError(b, err)
 	c := &measuredClass{b: b, dir: b.TempDir()}
@@ -71,10 +111,16 @@ func newMeasuredClass(b *testing.B, students int) *measuredClass {
 		out, err := cmd.CombinedOutput()
 		require.NoError(b, err, "%s", out)
 	}
+	return c
+}
+
+func newMeasuredClass(b *testing.B, students int) *measuredClass {
+	c := newMeasuredCourse(b)
 	sheet := []byte("Identifier,Full name,Email address,Status,Grade,Maximum grade,Last modified (submission),Last modified (grade)\n")
 	for i := 1; i <= students; i++ {
 		program := os.DirFS(filepath.Join(c.dir, "samples", classPrograms[i%len(classPrograms)]))
-		folder := fmt.Sprintf("Student No%d_%[1]d_assignsubmission_file", i)
+		// Each student's files have different paths, so that each is linted, as in a real class.
+		folder := fmt.Sprintf("Student No%d_%[1]d_assignsubmission_file/work-%[1]d", i)
 		require.NoError(b, os.CopyFS(filepath.Join(c.dir, "class", folder), program))
 		sheet = fmt.Appendf(sheet, "Participant %d,Student No%[1]d,s%[1]d@example.org,Submitted for grading,,100.00,%q,-\n",
 			i, "Saturday, 19 December 2020, 10:00 AM")
@@ -131,7 +177,11 @@ func (c *measuredClass) measureWhile(meanwhile func(), name string, args ...stri
 		peak = now
 		time.Sleep(20 * time.Millisecond)
 	}
-	require.NoError(c.b, cmd.Wait(), "%s", &output)
+	if err := cmd.Wait(); c.proof == "" {
+		require.NoError(c.b, err, "%s", &output)
+	} else {
+		require.FileExists(c.b, filepath.Join(c.dir, c.proof), "%s", &output)
+	}
 	c.b.ReportMetric((cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()).Seconds(), name+"-cpu-s")
 	c.b.ReportMetric(peak, name+"-MB")
 }
