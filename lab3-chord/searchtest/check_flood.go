@@ -18,7 +18,7 @@ import (
 // initial TTL. The nodes in mute are scripted and may send anything.
 //
 // If a node receives several copies of a question at the same instant, it may consider
-// any of them the first.
+// any of them the first. A node may resend a message that was not acknowledged.
 func NewFloodChecker(question, answer string, ttl int, mute ...labrpc.NodeID) trace.Checker {
 	return newFloodChecker(question, answer, ttl, 0, mute)
 }
@@ -34,6 +34,8 @@ func newFloodChecker(question, answer string, ttl int, tolerate Slips, mute []la
 		latest:    make(map[int]*flood),
 		questions: make(map[int64]chordapi.QueryArgs),
 		answers:   make(map[int64]chordapi.MessageID),
+		open:      make(map[int64]route),
+		failed:    make(map[route]int),
 	}
 	for _, m := range mute {
 		j.mute[int(m)] = true
@@ -52,13 +54,22 @@ type floodChecker struct {
 	latest    map[int]*flood               // by origin
 	questions map[int64]chordapi.QueryArgs // by the event that sent them
 	answers   map[int64]chordapi.MessageID // by the event that sent them
+	open      map[int64]route              // the calls that have neither been acknowledged nor failed, by number
+	failed    map[route]int                // the number of failed calls that have not been retried
+}
+
+// A route is one hop of a question, or of its answers.
+type route struct {
+	method   string
+	id       chordapi.MessageID
+	from, to int
 }
 
 // A flood is the state of one question.
 type flood struct {
 	number   int // from 1
 	origin   int
-	messages int                        // number of messages so far
+	messages int                        // number of messages so far, without retries
 	reached  map[int]bool               // the nodes that have received it
 	first    map[int]*arrival           // by node, since its last crash
 	again    map[int]peertest.Moment    // the last further copy of it, by node
@@ -89,7 +100,12 @@ func (j *floodChecker) Observe(e *trace.Event) error {
 	switch {
 	case e.Kind == trace.Crash:
 		j.forget(e.Node)
-	case e.Reply || e.Method != j.question && e.Method != j.answer:
+	case e.Method != j.question && e.Method != j.answer:
+	case e.Kind == trace.Timeout || e.Kind == trace.Drop:
+		j.recordFailure(e.Call)
+	case e.Reply && e.Kind == trace.Deliver:
+		delete(j.open, e.Call)
+	case e.Reply:
 	case e.Kind == trace.Send:
 		b = j.sends(e)
 	case e.Kind == trace.Deliver || e.Kind == trace.Duplicate:
@@ -115,6 +131,25 @@ func (j *floodChecker) forget(m int) {
 	}
 }
 
+// recordFailure allows one retry of a call that has timed out, or whose request or reply was lost.
+func (j *floodChecker) recordFailure(call int64) {
+	if r, isOpen := j.open[call]; isOpen {
+		delete(j.open, call)
+		j.failed[r]++
+	}
+}
+
+// recordCall records a call that begins, and reports whether it retries a failed one.
+func (j *floodChecker) recordCall(e *trace.Event, id chordapi.MessageID) (isRetry bool) {
+	r := route{method: e.Method, id: id, from: e.From, to: e.To}
+	j.open[e.Call] = r
+	if j.failed[r] == 0 {
+		return false
+	}
+	j.failed[r]--
+	return true
+}
+
 // sends records and checks a question or an answer that is sent. A question must name its sender in the field From,
 // because the answers go there ([ReversePath]).
 func (j *floodChecker) sends(e *trace.Event) *trace.RuleError {
@@ -124,7 +159,7 @@ func (j *floodChecker) sends(e *trace.Event) *trace.RuleError {
 			return simtest.Unreadable(e, err)
 		}
 		j.answers[e.ID] = args.ID
-		b := j.answered(e, args)
+		b := j.answered(e, args, j.recordCall(e, args.ID))
 		if f := j.floods[args.ID]; f != nil && len(args.Hits) > 0 {
 			f.hits = append(f.hits, transit{Moment: peertest.MomentOf(e), from: e.From, to: e.To, hits: args.Hits})
 		}
@@ -149,7 +184,10 @@ func (j *floodChecker) sends(e *trace.Event) *trace.RuleError {
 		j.floods[args.ID] = f
 		j.latest[e.From] = f
 	}
-	f.messages++
+	isRetry := j.recordCall(e, args.ID)
+	if !isRetry {
+		f.messages++
+	}
 	if j.mute[e.From] {
 		return nil
 	}
@@ -157,17 +195,17 @@ func (j *floodChecker) sends(e *trace.Event) *trace.RuleError {
 		return Rules.BrokenAt(ReversePath, e, "node %d sent %s %v to node %d with From = %d; From must be the node "+
 			"sending the message on this hop",
 			e.From, j.question, args.ID, e.To, args.From).
-			Because("The receiver sends its answers to the node in this field.")
+			Because("The receiver sends its answers to the node in the From field.")
 	}
-	return j.passedOn(e, f, args)
+	return j.passedOn(e, f, args, isRetry)
 }
 
-// passedOn checks a question that is sent. It may cross each link once ([OnceEach]), and must not go back to the node
-// from which it came first ([NeverBack]). Its origin starts it with a TTL from 1 to ttl. Every other node must have
-// received it, and forwards it with a TTL that is smaller by 1 and still positive ([Horizon]).
-func (j *floodChecker) passedOn(e *trace.Event, f *flood, args chordapi.QueryArgs) *trace.RuleError {
+// passedOn checks a question that is sent. Apart from retries, it may cross each link once ([OnceEach]). It must not go
+// back to the node from which it came first ([NeverBack]). Its origin starts it with a TTL from 1 to ttl. Every other
+// node must have received it, and forwards it with a TTL that is smaller by 1 and still positive ([Horizon]).
+func (j *floodChecker) passedOn(e *trace.Event, f *flood, args chordapi.QueryArgs, isRetry bool) *trace.RuleError {
 	link := [2]int{e.From, e.To}
-	if before, again := f.sent[link]; again {
+	if before, again := f.sent[link]; again && !isRetry {
 		return Rules.BrokenAt(OnceEach, e, "node %d sent %s %v to node %d again; it had already sent it at %v%v",
 			e.From, j.question, args.ID, e.To, before, f.copyAt(e.From))
 	}
@@ -207,8 +245,8 @@ func (j *floodChecker) mayTravelFar() bool {
 }
 
 // answered checks an answer that is sent. It must go to the node from which the question came first ([ReversePath]).
-// A node may send one answer of its own, and one for each answer that it has received ([OnceEach]).
-func (j *floodChecker) answered(e *trace.Event, args chordapi.HitArgs) *trace.RuleError {
+// Apart from retries, a node may send one answer of its own, and one for each answer that it has received ([OnceEach]).
+func (j *floodChecker) answered(e *trace.Event, args chordapi.HitArgs, isRetry bool) *trace.RuleError {
 	id := args.ID
 	if j.mute[e.From] {
 		return nil
@@ -224,14 +262,14 @@ func (j *floodChecker) answered(e *trace.Event, args chordapi.HitArgs) *trace.Ru
 			"node %d sent %s %v to node %d, but it first received the request from %v",
 			e.From, j.answer, id, e.To, got)
 	}
-	if f.due[e.From] == 0 && j.tolerate.has(SplitHits) && f.areNew(e.From, args.Hits) {
+	if isRetry || f.due[e.From] == 0 && j.tolerate.has(SplitHits) && f.areNew(e.From, args.Hits) {
 		return nil
 	}
 	f.due[e.From]--
 	if f.due[e.From] < 0 {
 		return Rules.BrokenAt(OnceEach, e, "node %d sent one %s too many for %v, counting those it received plus its own%v",
 			e.From, j.answer, id, f.copyAt(e.From)).
-			Because("It should therefore answer once and forward each answer it receives once.")
+			Because("A node should answer each request once, and forward each answer that it receives once.")
 	}
 	return nil
 }

@@ -14,11 +14,14 @@ import (
 )
 
 // A floodStory has queries and hits.
-type floodStory struct{ tracetest.Story }
+type floodStory struct {
+	tracetest.Story
+	calls int64 // the number of calls so far
+}
 
 // tellFlood returns the rule that a checker reports for a story, or "".
 func tellFlood(t *testing.T, c trace.Checker, f func(s *floodStory)) string {
-	s := &floodStory{tracetest.NewStory(t, c)}
+	s := &floodStory{Story: tracetest.NewStory(t, c)}
 	f(s)
 	return tracetest.Rule(t, s.Violation)
 }
@@ -26,8 +29,15 @@ func tellFlood(t *testing.T, c trace.Checker, f func(s *floodStory)) string {
 // sends adds a message that has not arrived yet.
 func (s *floodStory) sends(from, to int, method string, args any) trace.Event {
 	e := trace.Event{Kind: trace.Send, Node: from, From: from, To: to, Method: method, Payload: s.Payload(args)}
+	s.calls++
+	e.Call = s.calls
 	e.ID = s.Add(e)
 	return e
+}
+
+// ends adds an event that ends a call: its timeout, the loss of a message, or the arrival of the reply.
+func (s *floodStory) ends(e trace.Event, kind trace.Kind, isReply bool) {
+	s.Add(trace.Event{Kind: kind, Method: e.Method, Call: e.Call, Reply: isReply})
 }
 
 // arrives adds the arrival of a message, which may be a duplicate.
@@ -147,6 +157,40 @@ func TestFloodChecker(t *testing.T) {
 			s.query(0, 1, 3)
 			s.query(0, 1, 3)
 		}, searchtest.OnceEach},
+		{"resent after a timeout, a lost request and a lost reply", func(s *floodStory) {
+			s.ends(s.query(0, 1, 3), trace.Timeout, false)
+			s.ends(s.query(0, 1, 3), trace.Drop, false)
+			s.ends(s.query(0, 1, 3), trace.Drop, true)
+			s.query(0, 1, 3)
+		}, ""},
+		{"resent twice after one call that was lost and timed out", func(s *floodStory) {
+			e := s.query(0, 1, 3)
+			s.ends(e, trace.Drop, false)
+			s.ends(e, trace.Timeout, false)
+			s.query(0, 1, 3)
+			s.query(0, 1, 3)
+		}, searchtest.OnceEach},
+		{"resent to another neighbour than the silent one", func(s *floodStory) {
+			s.query(0, 2, 3)
+			s.ends(s.query(0, 1, 3), trace.Timeout, false)
+			s.query(0, 2, 3)
+		}, searchtest.OnceEach},
+		{"resent although only a second reply was lost", func(s *floodStory) {
+			e := s.query(0, 1, 3)
+			s.ends(e, trace.Deliver, true)
+			s.ends(e, trace.Drop, true)
+			s.query(0, 1, 3)
+		}, searchtest.OnceEach},
+		{"resent with another TTL", func(s *floodStory) {
+			s.query(0, 1, 3)
+			s.ends(s.query(1, 2, 2), trace.Timeout, false)
+			s.query(1, 2, 1)
+		}, searchtest.Horizon},
+		{"an answer is resent after a timeout", func(s *floodStory) {
+			s.query(0, 1, 3)
+			s.ends(s.sends(1, 0, "Servent.Hit", &chordapi.HitArgs{ID: 9}), trace.Timeout, false)
+			s.hit(1, 0, 9)
+		}, ""},
 		{"two answers to one query", func(s *floodStory) {
 			s.query(0, 1, 3)
 			s.hit(1, 0, 9)
