@@ -131,8 +131,8 @@ func TestOlderTermIsRefused4A(t *testing.T) {
 				"server 0, a candidate in term %d, received only requests from the old term 4, one every 100ms, but "+
 					"it didn't start an election for 2s",
 				term).
-				Because("Such a request does not restart the election timer. Otherwise a deposed leader could " +
-					"prevent elections."))
+				Because("A request from an old term does not restart the election timer. Otherwise a deposed " +
+					"leader could prevent elections."))
 		}
 	})
 }

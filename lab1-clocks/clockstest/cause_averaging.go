@@ -137,7 +137,11 @@ func (g *Group) diagnose(rule string, m int, got, want, tolerance time.Duration)
 // unadjusted returns the diagnosis for a machine that the last round has not adjusted.
 func (g *Group) unadjusted(m int, want time.Duration, text string) diagnosis {
 	if (g.before[m] - want).Abs() > g.outlier {
-		return diagnosis{rule: OutlierLeftOut, text: text, because: "Otherwise it would stay wrong forever."}
+		return diagnosis{
+			rule:    OutlierLeftOut,
+			text:    text,
+			because: "A clock that is left out of the average must still be adjusted, or it would stay wrong forever.",
+		}
 	}
 	return diagnosis{
 		rule: Average,

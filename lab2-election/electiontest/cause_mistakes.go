@@ -99,7 +99,8 @@ func (c *Electorate) explainIgnoredVictory(b *trace.RuleError, all trace.Calls) 
 	}
 	because(b, fmt.Sprintf("process %d received a VICTORY from process %d, which is lighter, at %s, but didn't start an election",
 		lighter.To, lighter.From, lighter.Arrived.Time()), trace.Calls{lighter})
-	b.Because("It is not enough to ignore this VICTORY, because other processes may have accepted it.")
+	b.Because("It is not enough to ignore a lighter process's VICTORY, because others may have accepted it. " +
+		"Start an election.")
 }
 
 // explainIgnoredRestart corrects the explanation if all processes that have restarted have started an election.

@@ -128,7 +128,8 @@ func (w *SearchWorld) ExpectOncePerPeriod(name string, period time.Duration) {
 			w.Fail(Rules.Broken(OncePerPeriod,
 				"node %d sent %s to node %d only %d times in %d periods (Period is %s)",
 				link[0], name, link[1], times, periods, peertest.Seconds(period)).
-				Because("Other nodes rely on these messages to tell that it is up."))
+				Because("A peer must send this message once per Period, because other nodes rely on it to tell that " +
+					"the peer is up."))
 		}
 	}
 }

@@ -28,7 +28,7 @@ func snapshotDeleted(e *trace.Event, m *serverView, d *image) *trace.RuleError {
 	return Rules.BrokenAt(SnapshotAndLogTogether, e,
 		"server %d saved its state without the snapshot up to index %d, which deleted that snapshot, because Save replaces both",
 		m.id, d.base).
-		Because("Every Save must therefore include the current snapshot. After a restart, read the snapshot back from disk.")
+		Because("Every Save must include the current snapshot. After a restart, read the snapshot back from disk.")
 }
 
 func snapshotWithOldLog(e *trace.Event, m *serverView, d *image) *trace.RuleError {

@@ -11,7 +11,7 @@ func (c *Cluster) failTooMany(w cause, rule string, got, limit int64, what strin
 func (c *Cluster) failTooFew(rule string, got, limit int64, what string) {
 	var w cause
 	if rule == CandidateAsksAll || rule == HeartbeatRate {
-		w.Why = "The interval is Options.Heartbeat."
+		w.Why = "Send these requests once per Options.Heartbeat."
 		if slices.ContainsFunc(c.calls(), func(m *call) bool { return m.Returned == nil }) {
 			w.Why += " An unanswered Call takes a second to return, so the next request must not wait for it."
 		}

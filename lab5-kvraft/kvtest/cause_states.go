@@ -51,7 +51,7 @@ func mapNotCopied(
 		"on %s, State returned index %d with key %s = %s. Later commands modified the returned map, "+
 			"so the key is now %s. State must return a copy.",
 		name, index, kvapi.KeyText(key), held(then), held(now)).
-		Because("The caller reads the map while the server keeps executing commands.")
+		Because("The caller of State reads the map while the server keeps executing commands.")
 	b.Nodes = []int{int(server)}
 	return b
 }

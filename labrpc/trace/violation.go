@@ -12,6 +12,7 @@ type RuleError struct {
 	Rule     string  // its name, such as "ElectionSafety"
 	Text     string  // what happened, with the nodes and values involved
 	Why      string  // the explanation of the rule; may be ""
+	Advice   string  // the part of Why that is about this cause of the violation; set by [RuleError.Because]
 	Nodes    []int   // the nodes involved
 	Evidence []int64 // the events that show the violation
 
@@ -64,7 +65,7 @@ func (e *RuleError) Show(event *Event, format string, args ...any) {
 
 // Because replaces the [Rule.Explanation] in Why by one for this cause of the violation, and returns e. The statement
 // of the rule and its source stay. The explanation must not contain values of the test, because students see it even if
-// the details of a hidden test are withheld.
+// the details of a hidden test are withheld. It must also make sense without the statement, which a small screen omits.
 func (e *RuleError) Because(explanation string) *RuleError {
 	rule := Rule{Statement: e.Why}
 	if found := declared.find(e.Rule, e.Why); found != nil {
@@ -72,7 +73,7 @@ func (e *RuleError) Because(explanation string) *RuleError {
 		rule = *found
 	}
 	rule.Explanation = explanation
-	e.Why = rule.String()
+	e.Why, e.Advice = rule.String(), explanation
 	return e
 }
 

@@ -15,6 +15,7 @@ func TestBecause(t *testing.T) {
 	trace.Explained(rule)
 	require.Equal(t, "Events are ordered. Sort them. (§3)", rules.Broken("Order", "no").Because("Sort them.").Why)
 	require.Equal(t, "Events are ordered. Others rely on it. (§3)", rules.Broken("Order", "no").Why)
+	require.Equal(t, "Sort them.", rules.Broken("Order", "no").Because("Sort them.").Advice)
 
 	require.Equal(t, "Count. Add 1.", trace.Rules{"Own": "Count."}.Broken("Own", "no").Because("Add 1.").Why)
 	require.Equal(t, "Add 1.", rules.Broken("Unknown", "no").Because("Add 1.").Why)

@@ -58,8 +58,8 @@ func TestSnapshotOfAnOlderTerm4D(t *testing.T) {
 				"server 0, a candidate in term %d, received a snapshot from the old term 2 every 100ms, but it "+
 					"didn't start an election for 2s",
 				term).
-				Because("Such a request does not restart the election timer. Otherwise a deposed leader could " +
-					"prevent elections."))
+				Because("A request from an old term does not restart the election timer. Otherwise a deposed " +
+					"leader could prevent elections."))
 		}
 		install(c, 0, c.Term(0)+5, rafttest.Log(1, 3, 3))
 		c.ExpectSnapshot()

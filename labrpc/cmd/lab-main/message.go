@@ -16,6 +16,7 @@ type message struct {
 	headline string // text with the rule, and with the time if that is known
 	details  []string
 	why      string // the statement of the rule, or advice; may be ""
+	advice   string // the part of why that is about this cause; may be ""
 }
 
 // lines returns the headline and the details.
@@ -28,6 +29,7 @@ func recordedMessage(f *simtest.Failure) message {
 		headline: f.Headline(),
 		details:  slices.Clone(f.Detail),
 		why:      f.Why,
+		advice:   f.Advice,
 	}
 }
 

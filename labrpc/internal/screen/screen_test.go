@@ -212,6 +212,24 @@ func crowded(details, words int) Screen {
 	return s
 }
 
+func TestRuleKeepsItsAdvice(t *testing.T) {
+	const (
+		statement = "A node answers every request. It does so once."
+		advice    = "A request can arrive late. Compare its number."
+		rule      = statement + " " + advice + " (Lamport 1978, section 3)"
+	)
+	shown := func(s Screen, rows int) string {
+		s.Rule, s.Width = rule, 57
+		return strings.Join(strings.Fields(strings.Join(s.rule(rows), " "))[1:], " ")
+	}
+	require.Equal(t, rule, shown(Screen{Advice: advice}, 3))
+	require.Equal(t, statement+" "+advice, shown(Screen{Advice: advice}, 2))
+	require.Equal(t, advice, shown(Screen{Advice: advice}, 1))
+	require.Equal(t, advice+" See lab1.md", shown(Screen{Advice: advice, Handout: "See lab1.md"}, 1))
+	require.Equal(t, statement, shown(Screen{}, 1))
+	require.Equal(t, statement, shown(Screen{Advice: "It belongs to a rule that was replaced."}, 1))
+}
+
 func TestScreensFit(t *testing.T) {
 	for _, width := range []int{60, 80, Widest} {
 		for _, c := range []struct {
