@@ -223,20 +223,24 @@ func expectJoinWithSilentPredecessor(t *testing.T) {
 	})
 }
 
-// expectJoinWithSilentSuccessor crashes node 8 while node 6's Notify is on the way there, and repairs the ring. Join may
-// return nil only if another node has sent node 6 its keys.
-func expectJoinWithSilentSuccessor(t *testing.T) {
-	circle := chordtest.RingSetup{Machines: 13, Members: on(1, 4, 8, 12), Numbered: true, Bits: 4}
+// expectJoinWithSilentSuccessor crashes node 8 while node 6's first request with this method is on the way there, and
+// repairs the ring. Join may return nil only if a node has sent node 6 its keys. If it returns an error, node 6 must not
+// be in the ring.
+func expectJoinWithSilentSuccessor(t *testing.T, method string) {
+	circle := chordtest.RingSetup{Machines: 13, Members: on(1, 4, 8, 12), Numbered: true, Bits: 4, Played: on(10)}
 	runRing(t, circle, func(c *chordtest.Ring) {
 		var err error
-		interruptRequest(c, chordtest.JoinSucceeds, "Join on node 6", "Chord.Notify", func() {
+		interruptRequest(c, chordtest.JoinSucceeds, "Join on node 6", method, func() {
 			err = c.Node(6).Join(1)
 		}, func() {
 			c.Crash(8)
 			c.Node(12).CheckPredecessor()
 			c.Node(4).Stabilise()
 		})
-		if err == nil && len(c.Past.Sent("Chord.Take").To(6)) == 0 {
+		if err != nil {
+			why := fmt.Sprintf("Join returned an error after node 8 crashed during %s: %v", method, err)
+			c.ExpectOutside(chordtest.JoinSucceeds, 10, 6, why)
+		} else if len(c.Past.Sent("Chord.Take").To(6)) == 0 {
 			c.Fail(chordtest.Rules.Broken(chordtest.JoinSucceeds, "Join on node 6 returned nil, but its successor, "+
 				"node 8, crashed at %v without receiving its Notify, and no other node sent it a Take", c.Past.Crash(8)).
 				Because("If the successor crashes before its Take, start over or return an error."))

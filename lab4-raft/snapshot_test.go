@@ -2,8 +2,10 @@ package raft_test
 
 import (
 	"testing"
+	"time"
 
 	"distlabs/lab4-raft/rafttest"
+	"distlabs/labrpc"
 )
 
 // The services make a snapshot every ten commands. The logs on the disks remain
@@ -42,16 +44,21 @@ func TestFollowerTakesOverASnapshot4D(t *testing.T) {
 // A follower is down while the others commit commands, several times. After its
 // restart it continues from its disk and receives a snapshot. Then it restarts again
 // and must still have this snapshot.
+//
+// The last time, the follower's link is slow. The reply to a snapshot takes about three heartbeat intervals, and the
+// leader must count it even if it has resent the snapshot since.
 func TestFollowerRestartsFarBehind4D(t *testing.T) {
 	o := options{Servers: 3, SnapshotEvery: 10, Tolerate: rafttest.AnySlip &^ rafttest.WrongLeaderID}
 	run(t, o, func(c *cluster) {
 		c.Commit("first")
-		for range 3 {
+		for _, delay := range []time.Duration{0, 0, 70 * ms} {
 			behind := c.Any(1, c.Others(c.WaitForLeader()))[0]
 			c.Crash(behind)
 			c.CommitLong(25, 10)
+			c.Slow(behind, labrpc.Fixed(delay))
 			c.Restart(behind)
 			c.Commit(c.Next())
+			c.Slow(behind, labrpc.Fixed(0))
 			c.Crash(behind)
 			c.Restart(behind)
 			c.Commit(c.Next())

@@ -225,6 +225,9 @@ func TestLostCommandIsExecutedLater5A(t *testing.T) {
 
 // A leader is deposed and replies NotLeader, but the next leader has the command in its log and commits it. The first
 // server must execute the command even though no request is waiting for it.
+//
+// In the other runs, commands are committed at the very instant at which their handlers give up, either after a timeout
+// or because the server was deposed. The server must still execute later commands.
 func TestCommandIsCommittedAfterAll5A(t *testing.T) {
 	onLogs(t, 2, func(s *stage) {
 		s.Tolerate = kvtest.AnySlip
@@ -242,6 +245,9 @@ func TestCommandIsCommittedAfterAll5A(t *testing.T) {
 		}
 		s.ExpectResult(kvtest.OldResponse, c.Ask(1, 1, kvtest.Append("x", "a")), kvapi.Result{OK: true, Version: 1})
 	})
+	for _, deposes := range []bool{false, true} {
+		onLogs(t, 1, func(s *stage) { commitAsHandlersGiveUp(s, deposes) })
+	}
 }
 
 // A leader logs a client's command, but another leader's command is committed at that index. The waiting client must

@@ -15,6 +15,9 @@ import (
 
 // A server executes some commands, takes a snapshot and trims them from its log. Clients retry those commands before
 // and after the server restarts. On a second restart, MaxState is 0, but the server must still read its snapshot.
+//
+// In the second run, every command has its own client, and all of them retry after a restart. The snapshot must have
+// the session of its very last command too.
 func TestSnapshotRemembersWhatWasExecuted5B(t *testing.T) {
 	onTrimmedLogs(t, 1, 1000, func(s *stage) {
 		s.Tolerate = kvtest.AnySlip &^ kvtest.MissingIndex
@@ -42,13 +45,35 @@ func TestSnapshotRemembersWhatWasExecuted5B(t *testing.T) {
 		s.Restart(0)
 		s.ExpectHeld(kvtest.SnapshotOfExecuted, 0, "y", kvapi.Value{Value: "d", Version: 1})
 	})
+	onTrimmedLogs(t, 1, 1000, func(s *stage) {
+		s.Tolerate = kvtest.AnySlip
+		s.Log(0).Lead(1)
+		value := strings.Repeat("v", 50)
+		var clients []*kvtest.Client
+		for at := 0; at == 0 && len(clients) < 400; at, _ = s.Log(0).Trimmed() {
+			c := s.Client()
+			c.Do(0, 1, kvtest.Append(fmt.Sprint("k", len(clients)), value))
+			clients = append(clients, c)
+			s.Sleep(20 * ms) // the server may check the size of its log at intervals
+		}
+		s.Restart(0)
+		s.Log(0).Lead(2)
+		for i, c := range slices.Backward(clients) {
+			key := fmt.Sprint("k", i)
+			again := c.Again(0, 1, kvtest.Append(key, value))
+			s.ExpectHeld(kvtest.ExactlyOnce, 0, key, kvapi.Value{Value: value, Version: 1})
+			s.ExpectResult(kvtest.OldResponse, again, kvapi.Result{OK: true, Version: 1})
+		}
+	})
 }
 
 // A follower is missing entries that the leader has discarded, so it receives a snapshot. The follower has a key that
 // is not in the snapshot, and an outdated session. When it becomes the leader, it must recognise a retry of the
 // client's last command.
+//
+// Server 2 runs with a MaxState of 0. It takes no snapshots, but must still install the one that it receives.
 func TestSnapshotReplacesTheState5B(t *testing.T) {
-	onTrimmedLogs(t, 2, 1000, func(s *stage) {
+	onTrimmedLogs(t, 3, 1000, func(s *stage) {
 		s.Tolerate = kvtest.AnySlip &^ kvtest.MissingIndex
 		s.Log(0).Lead(1)
 		c := s.Client()
@@ -68,6 +93,11 @@ func TestSnapshotReplacesTheState5B(t *testing.T) {
 		retry := c.Again(1, 4, kvtest.Append("y", "c"))
 		s.ExpectHeld(kvtest.ExactlyOnce, 1, "y", kvapi.Value{Value: "bc", Version: 2})
 		s.ExpectResult(kvtest.OldResponse, retry, kvapi.Result{OK: true, Version: 2})
+
+		s.Limit(0)
+		s.Restart(2)
+		s.Log(2).Install(s.Log(0))
+		s.ExpectHeld(kvtest.SnapshotReplaces, 2, "y", kvapi.Value{Value: "bc", Version: 2})
 	})
 }
 

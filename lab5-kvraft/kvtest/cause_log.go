@@ -76,6 +76,9 @@ func (l *Log) describe(match func(kvapi.Command) bool) (lines []string) {
 	lines = lines[max(0, len(lines)-most):]
 	if l.base > 0 {
 		snapshot := fmt.Sprintf("server %d's log: a snapshot replaced the entries up to index %d", l.id, l.base)
+		if l.raft.maxState == 0 {
+			snapshot += ", and this server's MaxState is 0"
+		}
 		lines = append([]string{snapshot}, lines...)
 	}
 	return lines

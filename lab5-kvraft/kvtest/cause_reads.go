@@ -2,6 +2,7 @@ package kvtest
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	"distlabs/lab5-kvraft/kvapi"
@@ -22,6 +23,36 @@ func (c *Cluster) readsInLog(grown, writes, reads, most int64) *trace.RuleError 
 		show(b, c.journal.exchanges(func(x *exchange) bool { return x.command == first.command }), nil)
 	}
 	return b
+}
+
+// explainStaleRead returns a line about the Get that returned an old value of a key at this time. It compares the
+// result of ReadIndex with the index of the last write that the Get had to see, which shows whether the bug is in
+// ReadIndex or in the service. It returns nil unless the Get avoided the log.
+func (c *Cluster) explainStaleRead(key string, at time.Duration) []string {
+	if !c.o.KV.FastReads {
+		return nil
+	}
+	done := c.journal.exchanges(func(x *exchange) bool { return x.command.Key == key && x.Returned != nil })
+	done = slices.DeleteFunc(done, func(x *exchange) bool { return x.status != kvapi.Done })
+	proposalsOf := func(x *exchange) []proposal {
+		return c.proposed(func(p proposal) bool { return p.command == x.command && p.server == x.server })
+	}
+	i := slices.IndexFunc(done, func(x *exchange) bool { return x.command.Op == kvapi.Get && x.Returned.At == at })
+	if i < 0 || proposalsOf(done[i]) != nil {
+		return nil
+	}
+	get := done[i]
+	line := describeReading(c.readingsOf(get.to), get.server, get.Arrived.At, get.Replied.At)
+	for _, write := range slices.Backward(done[:i]) {
+		if write.command.Op == kvapi.Get || write.Returned.At > get.At {
+			continue
+		}
+		if logged := proposalsOf(write); logged != nil {
+			line += fmt.Sprintf("; the earlier %v had index %d", write.command, logged[0].index)
+			break
+		}
+	}
+	return []string{line}
 }
 
 // withEarlyMessage adds the first message that a read has caused to b, if there is one, and returns b.

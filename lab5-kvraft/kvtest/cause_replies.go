@@ -3,6 +3,7 @@ package kvtest
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"distlabs/lab4-raft/raftapi"
 	"distlabs/lab5-kvraft/kvapi"
@@ -15,6 +16,22 @@ import (
 // failf fails the run with the violation of a rule, and with what is known about the command.
 func (a *Asked) failf(rule, format string, args ...any) {
 	a.s.fail(Rules.Broken(rule, format, args...), a.is, a.Server)
+}
+
+// isFastRead reports whether the request is a Get that the server may answer without a log entry, and hasn't logged.
+func (a *Asked) isFastRead() bool {
+	return a.s.kv.FastReads && a.Command.Op == kvapi.Get && a.s.logs[a.Server].indexOf(a.Command) == 0
+}
+
+// failStale fails the run because a Get that avoided the log has the wrong result. It shows what ReadIndex returned.
+func (a *Asked) failStale(got, want kvapi.Result) {
+	b := Rules.Broken(ReadsAreRecent, "%v, which replied %s; expected %s", a, a.text(got), a.text(want))
+	done := a.s.journal.exchanges(func(x *exchange) bool { return a.is(x.command) && x.Replied != nil })
+	last, log := done[len(done)-1], a.s.logs[a.Server]
+	log.mu.Lock()
+	b.Show(nil, "%s", describeReading(log.readings, last.server, last.Arrived.At, last.Replied.At))
+	log.mu.Unlock()
+	a.s.fail(b, func(c kvapi.Command) bool { return a.is(c) || changes(a.Command.Key)(c) }, a.Server)
 }
 
 // failLate fails the run because a late copy of a command was answered with Done and the wrong result. It also
@@ -75,6 +92,9 @@ func (a *Asked) failOtherResult(got, want kvapi.Result) {
 	if a.s.latest[a.Command.Client] > a.Command.Serial {
 		a.failLate(AnswersItsOwn, got, want)
 	}
+	if a.isFastRead() {
+		a.failStale(got, want)
+	}
 	a.failf(AnswersItsOwn, "%v, which replied %s; expected %s, or a status other than Done",
 		a, a.text(got), a.text(want))
 }
@@ -127,6 +147,19 @@ func (s *Stage) fail(b *trace.RuleError, about func(c kvapi.Command) bool, serve
 		})...)
 	}
 	s.Fail(b)
+}
+
+// showStuck adds the places where a server's goroutines are stuck. If the server has stopped reading applyCh and a
+// goroutine is blocked in a send, that place comes first, because the screen has room for only a few details.
+func (s *Stage) showStuck(b *trace.RuleError, server labrpc.NodeID) {
+	stuck := places(s.NodeName(server), s.Stuck(server))
+	i := slices.IndexFunc(stuck, func(place string) bool { return strings.HasSuffix(place, "chan send") })
+	if i >= 0 && s.logs[server].untaken() != "" {
+		stuck = slices.Concat(stuck[i:i+1], stuck[:i], stuck[i+1:])
+		b.Because("The goroutine that reads applyCh must never wait for a handler, which may have just given up. " +
+			"If it sends results on a channel, give the channel a buffer of one, and send on it only once.")
+	}
+	b.Detail = append(b.Detail, stuck...)
 }
 
 // expectedExecution returns the rule by which a server must have executed its log up to due, and the reason. base is

@@ -82,10 +82,15 @@ func (c *Cluster) blameRaft(wrong string) {
 	if wrong == "" {
 		return
 	}
+	next := "    Test it with: " + course.Command(".") + " test lab4-raft"
+	if slices.ContainsFunc(c.Servers(), func(p labrpc.NodeID) bool { return c.readingsOf(p) != nil }) {
+		next = "    Only lab 5's tests call ReadIndex, so start there: its no-op must be saved and replicated like any " +
+			"other entry."
+	}
 	c.Blame(
 		"Look at your Raft first: it sent incorrect messages on applyCh, which may have caused the failure below.",
 		fmt.Sprintf("    At %s in a replay of this run, %s.", trace.Seconds(c.Now()), wrong),
-		"    Test it with: "+course.Command(".")+" test lab4-raft",
+		next,
 	)
 }
 

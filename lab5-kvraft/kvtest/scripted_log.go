@@ -13,6 +13,8 @@ import (
 	"distlabs/labgob"
 	"distlabs/labgob/wire"
 	"distlabs/labrpc"
+	"distlabs/labrpc/seeded"
+	"distlabs/labrpc/trace"
 )
 
 // A Log is the scripted Raft of one server. The test decides when the server is the
@@ -44,13 +46,6 @@ type Log struct {
 	reads     func() (raftapi.Index, bool) // replaces ReadIndex, unless nil
 	readings  []reading
 	replaced  []string // descriptions of entries that another leader has replaced
-}
-
-// A reading is a call of ReadIndex that has returned.
-type reading struct {
-	began time.Duration
-	index raftapi.Index
-	ok    bool
 }
 
 // An entry is one entry of a Log. Command is nil in an entry without a command.
@@ -187,6 +182,18 @@ func (l *Log) follow(leader *Log, install bool) {
 // Commit commits the whole log.
 func (l *Log) Commit() {
 	l.do(func() { l.committed = l.last() }, "has committed its whole log")
+}
+
+// CommitAt waits until a time of the run, and commits the whole log at that very instant. The service may then receive
+// a command between the firing of one of its timers and its reaction to it. With Sleep and Commit, the reaction would
+// always come first.
+func (l *Log) CommitAt(at time.Duration) {
+	l.s.Notef("server %d will commit its whole log at %s", l.id, trace.Seconds(at))
+	seeded.Sleep(at - l.s.Now())
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.committed = l.last()
+	l.raft.signal()
 }
 
 // CommitTo commits the log up to an index.

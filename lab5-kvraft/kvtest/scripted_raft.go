@@ -63,7 +63,7 @@ func (r *scriptedRaft) ReadIndex() (raftapi.Index, bool) {
 	}
 	r.l.mu.Lock()
 	defer r.l.mu.Unlock()
-	r.l.readings = append(r.l.readings, reading{began: began, index: index, ok: leads})
+	r.l.readings = append(r.l.readings, reading{began: began, returned: r.l.s.Now(), index: index, ok: leads})
 	return index, leads
 }
 

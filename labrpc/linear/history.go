@@ -27,8 +27,11 @@ type History[S comparable, I any, O comparable] struct {
 	now   func() time.Duration
 
 	// Explain, if not nil, returns further lines for the violation of an object at a time. It is not
-	// called for a result that was right earlier, which needs no other explanation.
+	// called for a result that was right earlier.
 	Explain func(key string, at time.Duration) []string
+
+	// ExplainStale is like Explain, but is called only for a result that was right earlier. Its lines come first.
+	ExplainStale func(key string, at time.Duration) []string
 
 	last atomic.Int64 // the number of the latest event
 

@@ -85,7 +85,7 @@ func TestKeys(t *testing.T) {
 	require.Equal(t, "illegal", report.Verdict.String())
 }
 
-// A stale result needs no further lines: it was right earlier. Another wrong result may need them.
+// A stale result, which was right earlier, gets other lines than the remaining wrong results.
 func TestExplain(t *testing.T) {
 	for _, c := range []struct {
 		name   string
@@ -99,6 +99,7 @@ func TestExplain(t *testing.T) {
 				called = true
 				return []string{"about " + key}
 			}
+			s.ExplainStale = func(key string, _ time.Duration) []string { return []string{"stale " + key} }
 			s.do(1, putX("a"), made(1))
 			s.do(1, putX("b"), made(2))
 			s.do(2, getX(), c.read)
@@ -106,6 +107,7 @@ func TestExplain(t *testing.T) {
 			require.Equal(t, linear.Illegal, report.Verdict)
 			require.Equal(t, c.called, called)
 			require.Equal(t, c.called, slices.Contains(report.Breach.Detail, "about x"))
+			require.Equal(t, !c.called, report.Breach.Detail[0] == "stale x")
 		})
 	}
 }
