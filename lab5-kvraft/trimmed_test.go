@@ -48,11 +48,11 @@ func TestSnapshotRemembersWhatWasExecuted5B(t *testing.T) {
 	onTrimmedLogs(t, 1, 1000, func(s *stage) {
 		s.Tolerate = kvtest.AnySlip
 		s.Log(0).Lead(1)
-		value := strings.Repeat("v", 50)
 		var clients []*kvtest.Client
-		for at := 0; at == 0 && len(clients) < 400; at, _ = s.Log(0).Trimmed() {
+		at := 0 // the end of the snapshot
+		for ; at == 0 && len(clients) < 400; at, _ = s.Log(0).Trimmed() {
 			c := s.Client()
-			c.Do(0, 1, kvtest.Append(fmt.Sprint("k", len(clients)), value))
+			c.Do(0, 1, kvtest.Append(fmt.Sprint("k", len(clients)), "a"))
 			clients = append(clients, c)
 			s.Sleep(20 * ms) // the server may check the size of its log at intervals
 		}
@@ -60,8 +60,14 @@ func TestSnapshotRemembersWhatWasExecuted5B(t *testing.T) {
 		s.Log(0).Lead(2)
 		for i, c := range slices.Backward(clients) {
 			key := fmt.Sprint("k", i)
-			again := c.Again(0, 1, kvtest.Append(key, value))
-			s.ExpectHeld(kvtest.ExactlyOnce, 0, key, kvapi.Value{Value: value, Version: 1})
+			again := c.Again(0, 1, kvtest.Append(key, "a"))
+			if got := s.WaitForExecution(0).Data[key]; got.Version > 1 {
+				s.Fail(kvtest.Rules.Broken(kvtest.ExactlyOnce,
+					"server 0 executed Append(%s, %q), restarted from its snapshot up to index %d, and executed "+
+						"the client's retry too, so %s is now %q", key, "a", at, key, got.Value).
+					Because("A snapshot must contain the sessions as they are after its last command. Update the " +
+						"session before you take the snapshot."))
+			}
 			s.ExpectResult(kvtest.OldResponse, again, kvapi.Result{OK: true, Version: 1})
 		}
 	})

@@ -88,7 +88,8 @@ func (c *Ring) ExpectOutside(rule string, asker, p labrpc.NodeID, why string) {
 	var reply chordapi.PingReply
 	c.Play(asker).Send(p, "Chord.Ping", &chordapi.PingArgs{}, &reply)
 	if reply.InRing {
-		c.Failf(rule, "node %d replied to Chord.Ping with InRing = true, although its %s", p, why)
+		c.Fail(Rules.Broken(rule, "node %d replied to Chord.Ping with InRing = true, although its %s", p, why).
+			Because("After a successful Leave, or a Join that failed in any of its steps, a node is not in a ring."))
 	}
 }
 

@@ -230,6 +230,18 @@ func TestRuleKeepsItsAdvice(t *testing.T) {
 	require.Equal(t, statement, shown(Screen{Advice: "It belongs to a rule that was replaced."}, 1))
 }
 
+func TestAdviceStaysVisible(t *testing.T) {
+	for _, details := range []int{0, 3, 50} {
+		s := crowded(details, 30)
+		s.Width, s.Columns, s.Rows = 80, 80, usualHeight
+		s.Advice = strings.Repeat("This cause has long advice. ", 6) + "Look here."
+		s.Rule += s.Advice
+		rows := strings.Split(strings.TrimSpace(s.WithSummary("0 of 1 tests passed\n")), "\n")
+		visible := strings.Join(rows[max(0, len(rows)-usualHeight+rowsAfterCommand):], " ")
+		require.Contains(t, strings.Join(strings.Fields(visible), " "), s.Advice, "%d details", details)
+	}
+}
+
 func TestScreensFit(t *testing.T) {
 	for _, width := range []int{60, 80, Widest} {
 		for _, c := range []struct {
