@@ -79,7 +79,7 @@ func (w *SearchWorld) straight() {
 		if !w.fetches[[2]labrpc.NodeID{labrpc.NodeID(c.From), labrpc.NodeID(c.To)}] {
 			w.Fail(Rules.Broken(StraightFromOwner, "node %d sent %v, but the receiver isn't the owner listed in the hit",
 				c.From, peertest.Sent(c)).
-				Because("Fetch a file from its owner. The index would be too slow if the files passed through it as well."))
+				Because("Fetch a file from its owner. The index would be too slow if files passed through it."))
 		}
 	}
 }

@@ -51,7 +51,8 @@ func (c *Cluster) readingsOf(server labrpc.NodeID) (all []reading) {
 // which handler made a call, so it prefers the first call that began after the Get arrived. all must be in the order in
 // which the calls returned.
 func describeReading(all []reading, server string, arrived, replied time.Duration) string {
-	all = slices.DeleteFunc(slices.Clone(all), func(r reading) bool { return r.returned < arrived || r.returned > replied })
+	isUnrelated := func(r reading) bool { return r.returned < arrived || r.returned > replied }
+	all = slices.DeleteFunc(slices.Clone(all), isUnrelated)
 	if len(all) == 0 {
 		return fmt.Sprintf("%s answered the Get before any call of ReadIndex had returned for it", server)
 	}
