@@ -82,7 +82,7 @@ var (
 		hasLongDetails: true,
 	}
 	newerUpload = cause{
-		reason:         "there is a newer upload than the one in the roster's hand_in column",
+		reason:         "the student seems to have uploaded new work, which the roster's hand_in column doesn't name",
 		advice:         "To keep the current points instead", // follows the command that accepts the suggestions
 		command:        replace,
 		hasLongDetails: true,
