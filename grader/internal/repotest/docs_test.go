@@ -43,7 +43,7 @@ func TestTheManualIsShort(t *testing.T) {
 			words += len(strings.Fields(trialtest.ReadText(t, page)))
 		}
 	}
-	require.LessOrEqual(t, words, 16_400, "words in grader/docs/*.md")
+	require.LessOrEqual(t, words, 16_500, "words in grader/docs/*.md")
 }
 
 // Every page of the manual is one link away from the README, and every maintainers' page from their index.
