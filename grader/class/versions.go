@@ -66,12 +66,18 @@ func (c *Class) reviewUploads(lab *marks.Lab, dated []handin.HandIn, areRead boo
 			read = dated[u.Index]
 		}
 		u.IsBlank = u.IsContested && c.isBlank(found, lab)
-		u.Version = matching.Version{Contents: contentsOf(read), ListedAt: now}
-		if found.IsRepository() && read.History != nil {
-			u.From, u.Until = read.History.Since.At, read.History.Since.At
-		} else if !found.IsRepository() {
+		u.Version = matching.Version{ListedAt: now}
+		if !found.IsRepository() {
 			u.From, u.Until = timesOf(found)
+			u.Checksum = checksumOf(found)
+		} else if read.History != nil {
+			u.From, u.Until = read.History.Since.At, read.History.Since.At
 		}
+		if u.Checksum != "" && u.Index >= 0 && areRead {
+			c.ignoreNewTimes(u.Index, &dated[u.Index], lab, earlier, u.Version)
+			read = dated[u.Index]
+		}
+		u.Contents = contentsOf(read)
 		// An earlier version of the grader stored only the digest of the graded files.
 		if was, isGraded := c.earlier.Submissions[found.ID]; !isKnown && isGraded && (was.Files == read.Digest || was.ByDeadline) {
 			u.ListedAt = c.earlierTime
@@ -86,6 +92,19 @@ func contentsOf(h handin.HandIn) string {
 	const unread = "unread " // with the name, because two unreadable uploads need not be equal
 	text := fmt.Sprintln(cmp.Or(h.Digest+h.Unopened.Upload, unread+h.Student), h.Misplaced)
 	return fmt.Sprintf("%.8x", sha256.Sum256([]byte(text)))
+}
+
+// checksumOf returns the value for [matching.Version.Checksum].
+func checksumOf(h handin.HandIn) string {
+	if len(h.Inside) > 0 {
+		return "" // an export keeps its files' times
+	}
+	var sums []string
+	for _, path := range h.Paths() {
+		sums = append(sums, handin.At(path).Checksum())
+	}
+	slices.Sort(sums)
+	return strings.Join(sums, " ")
 }
 
 // isBlank reports whether an upload is known to contain no work on the lab.
@@ -113,8 +132,23 @@ func timesOf(h handin.HandIn) (from, until time.Time) {
 		at := cmp.Or(h.At, h.Uploaded())
 		return at, at
 	}
-	root, _ := filepath.EvalSymlinks(h.Path) // the walk reports the error
-	err := filepath.WalkDir(root, func(path string, e fs.DirEntry, err error) error {
+	for _, path := range h.Paths() {
+		code, all, err := newestFilesIn(path)
+		const firstZipYear = 1980 // unpacking gives this year to files without a time
+		if code = cmp.Or(code, all); err != nil || code.Year() <= firstZipYear {
+			return time.Time{}, time.Time{}
+		}
+		from, until = later(from, code), later(until, all)
+	}
+	return from, until
+}
+
+// newestFilesIn returns the time of a folder's newest .go file, and of its newest file of any kind. root may be a file.
+func newestFilesIn(root string) (code, all time.Time, err error) {
+	if root, err = filepath.EvalSymlinks(root); err != nil {
+		return code, all, err
+	}
+	err = filepath.WalkDir(root, func(path string, e fs.DirEntry, err error) error {
 		if err != nil {
 			return err
 		}
@@ -129,20 +163,16 @@ func timesOf(h handin.HandIn) (from, until time.Time) {
 		if err != nil {
 			return err
 		}
-		if info.ModTime().After(until) {
-			until = info.ModTime()
-		}
-		if info.ModTime().After(from) && filepath.Ext(path) == ".go" {
-			from = info.ModTime()
+		all = later(all, info.ModTime())
+		if filepath.Ext(path) == ".go" {
+			code = later(code, info.ModTime())
 		}
 		return nil
 	})
-	const firstZipYear = 1980 // unpacking gives this year to files without a time
-	if from = cmp.Or(from, until); err != nil || from.Year() <= firstZipYear {
-		return time.Time{}, time.Time{}
-	}
-	return from, until
+	return code, all, err
 }
+
+func later(a, b time.Time) time.Time { return slices.MaxFunc([]time.Time{a, b}, time.Time.Compare) }
 
 // aboutUncovered returns a warning for each upload that may be a student's work, although the roster says otherwise. A
 // grading leaves out the uploads that hold a grade, because it lists the holds at its end.

@@ -10,6 +10,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"distlabs/grader/handin/handintest"
 	"distlabs/grader/internal/record"
 	"distlabs/grader/people"
 	"distlabs/grader/trial/trialtest"
@@ -113,6 +114,27 @@ func TestAClassmatesCellLiftsTheHold(t *testing.T) {
 	o.upload("thanks_ada", "second", 2)
 	require.Equal(t, held, o.gradeCells("first", "")[0])
 	require.Equal(t, []int{10, 10}, o.gradeCells("first", "thanks_ada"))
+}
+
+func TestOneNameMentionsAStudentWhoHasSubmitted(t *testing.T) {
+	for name, want := range map[string]int{"lab0_fixed_quill": held, "lab0_zoe_quill": 10} {
+		o := newOffice(t, "ada/greet.go", "final/greet.go", "cleo/greet.go")
+		o.upload(name, "second", 2)
+		require.Equal(t, want, o.gradeCells("", "")[0], name)
+	}
+}
+
+// In the new download, the old file seems to be newer than the archive that Ada has added since.
+func TestANewDownloadDoesNotHideANewArchive(t *testing.T) {
+	o := newOffice(t, "final/greet.go", "cleo/greet.go")
+	o.upload("ada", "TestGreets0B", 1)
+	require.Equal(t, 8, o.gradeCells("", "")[0])
+	fixed := handintest.Packed(t, "x.zip", plainFile("greet.go", "package toy\n\nfunc Greet() {}\n"))
+	o.write("export/ada/fixed.zip", fixed, semesterBegin.Add(2*time.Hour))
+	o.upload("ada", "TestGreets0B", 3)
+	for range 2 {
+		require.Equal(t, held, o.gradeCells("", "")[0])
+	}
 }
 
 // Version 0.18 didn't store what a cell covered.

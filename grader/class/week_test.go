@@ -28,6 +28,7 @@ var weeks = flag.Int("weeks", 4, "the number of random weeks in TestAFinalGradeA
 func TestAFinalGradeAccountsForEveryUpload(t *testing.T) {
 	for seed := range uint64(*weeks) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			t.Parallel()
 			w := newWeek(t, seed)
 			for range 16 {
 				s := w.students[w.dice.IntN(len(w.students))]
@@ -154,13 +155,14 @@ func (w *week) upload(s *submitter) {
 	w.tell("upload %s%s%s with %d points", s.newestName, path, ending, s.newest.points)
 }
 
-// downloadAgain gives all files the same new time.
+// downloadAgain gives the files new times, in a random order.
 func (w *week) downloadAgain() {
-	w.grade() // the order of two versions inside one upload would be lost before anyone saw it
+	w.grade() // the order of the uploads would be lost before anyone saw it
 	w.clock = w.clock.Add(time.Hour)
 	require.NoError(w, filepath.WalkDir(filepath.Join(w.dir, "export"), func(path string, _ fs.DirEntry, err error) error {
 		require.NoError(w, err)
-		return os.Chtimes(path, w.clock, w.clock)
+		at := w.clock.Add(time.Duration(w.dice.IntN(10)) * time.Second)
+		return os.Chtimes(path, at, at)
 	}))
 	w.tell("download again")
 	w.grade()
@@ -278,6 +280,7 @@ func (w *week) check() {
 	_, decisions, _ := strings.Cut(page, `id="decisions"`)
 	decisions, _, _ = strings.Cut(decisions, "<h2")
 	require.Equal(w, []int{10, 10}, final[3:5], story)
+	require.NotContains(w, decisions, "released tests", "no test has changed after\n%s", story)
 	for i, s := range w.students {
 		if final[i] != held {
 			require.Contains(w, s.allowed, final[i], "%s after\n%s", s.login, story)

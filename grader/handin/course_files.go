@@ -79,6 +79,7 @@ type expected struct {
 	stubs       map[string][]byte
 	given       []string
 	byFileTimes bool // see HandIn.ByFileTimes
+	isUntimed   bool // see HandIn.WithoutTimes
 }
 
 func (e expected) isStub(text []byte) bool {

@@ -122,7 +122,7 @@ func (s *search) couldCount(c code) bool { return s.fillsStub(c) || !s.isCommit 
 
 // isOlder reports whether there are graded files, and f is known to be older than all of them.
 func (s *search) isOlder(f *file, graded []code) bool {
-	return len(graded) > 0 && !slices.ContainsFunc(graded, func(c code) bool {
+	return len(graded) > 0 && !s.handIn.course.isUntimed && !slices.ContainsFunc(graded, func(c code) bool {
 		if s.isCommit {
 			return later(s.tree.changedAt(f.name), s.tree.changedAt(c.name)) >= 0
 		}

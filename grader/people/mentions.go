@@ -26,6 +26,14 @@ func mentions(rows []Row, all []Team, found [][]int, free []Member) map[Member][
 			}
 		}
 	}
+	// A student who has a submission is never suggested for a similar name, so their resubmission would be ignored.
+	for _, m := range free {
+		if s := all[m.Of]; s.isOrdinaryFile() && mentioned[m] == nil {
+			if some := index.OnlyBy(s.People[0].Name); some != nil && len(found[some[0]]) == 1 {
+				mentioned[m] = some
+			}
+		}
+	}
 	return mentioned
 }
 

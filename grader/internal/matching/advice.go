@@ -105,10 +105,10 @@ func choice(all []*Upload) string {
 func (u *Upload) WhyDiscarded() string {
 	for _, p := range u.claimants {
 		if p.Match != nil {
-			return fmt.Sprintf("%q was chosen as the submission of %s", p.Match.Name(), p.Student)
+			return fmt.Sprintf("the hand_in cell for %s names %q", p.Student, p.Match.Name())
 		}
 	}
-	return fmt.Sprintf("the hand_in cell of %s says none", u.claimants[0].Student)
+	return fmt.Sprintf("the hand_in cell for %s says none", u.claimants[0].Student)
 }
 
 // Unfit returns an error if no row matches any upload. In that case the roster belongs to another class, or uses

@@ -37,6 +37,9 @@ type Decision struct {
 type Version struct {
 	Contents string `json:"contents"` // a digest of the work on the lab, including work that couldn't be opened
 
+	// Checksum covers all of the upload's files, or is "". It is needed because their times can decide which are graded.
+	Checksum string `json:"checksum,omitempty"`
+
 	// The work was last changed between From and Until. Both are zero if that is not known.
 	From  time.Time `json:"from,omitzero"`
 	Until time.Time `json:"until,omitzero"`
@@ -46,6 +49,9 @@ type Version struct {
 
 // Continue takes the times from an earlier grading's version, if the contents are the same.
 func (v *Version) Continue(earlier Version) {
+	if v.Checksum != "" && v.Checksum == earlier.Checksum {
+		v.Contents = earlier.Contents
+	}
 	if earlier.Contents != v.Contents {
 		return
 	}

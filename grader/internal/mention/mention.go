@@ -60,7 +60,7 @@ func NewIndex(students []Student, submissions []string) *Index {
 }
 
 func commonWords(submissions []string) map[string]bool {
-	const mostCopies = 3 // in a small batch, one student's copies could be the majority
+	const mostCopies = 3                          // in a small batch, one student's copies could be the majority
 	namesWith := make(map[string]map[string]bool) // without short numbers, so that numbered copies count once
 	for _, name := range submissions {
 		words := wordsOf(name)
@@ -125,6 +125,31 @@ func (x *Index) PartlyIn(name string, mentioned []int) (students []int) {
 		}
 	}
 	return distinct(students)
+}
+
+// aboutWork matches the words with which students describe an upload.
+var aboutWork = regexp.MustCompile(`^(labs?|part|hw|homework|assignment|(re)?submission|solution|code|v|version|copy|` +
+	`final|fix|fixed|new|updated?|revised)$`)
+
+// OnlyBy returns the student whose first or last name is all that a submission's name says about its author, as in
+// lab1_final_mei. It returns nil unless exactly one student fits.
+func (x *Index) OnlyBy(name string) []int {
+	var students []int
+	isFirst := true
+	for _, w := range wordsOf(name) {
+		if (phrase{w}).isShortNumber() || !x.isRare(w) || aboutWork.MatchString(w.text()) || len(w.text()) == 1 {
+			continue
+		}
+		some := distinct(x.byNamePart.find(phrase{w}))
+		if !isFirst {
+			some = slices.DeleteFunc(some, func(i int) bool { return !slices.Contains(students, i) })
+		}
+		students, isFirst = some, false
+	}
+	if len(students) != 1 {
+		return nil
+	}
+	return students
 }
 
 func (x *Index) isRare(w word) bool { return !x.isCommon[w.text()] }

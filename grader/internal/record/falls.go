@@ -1,6 +1,7 @@
 package record
 
 import (
+	"cmp"
 	"slices"
 
 	"distlabs/grader/decision"
@@ -37,7 +38,7 @@ func (r *Record) finalOf(g *marks.Grade) *Final {
 	f := &Final{
 		Points:  g.Points,
 		Max:     g.Max,
-		Files:   s.Files,
+		Files:   s.contents(),
 		Commit:  g.Commit,
 		Scoring: r.BasisOf(g).Scoring,
 		Setup:   s.Setup,
@@ -50,6 +51,9 @@ func (r *Record) finalOf(g *marks.Grade) *Final {
 	})
 	return f
 }
+
+// contents returns the value for [Final.Files]. A refused upload has no graded files, but a later one still differs.
+func (s Submission) contents() string { return cmp.Or(s.Files, s.Unopened.Upload) }
 
 const wholeShare = 1000
 
@@ -116,7 +120,7 @@ func (r *Record) fallFrom(was *Final, lab *marks.Lab, g *marks.Grade) *Fall {
 	// Platforms and the course grade convert the points, so a higher maximum can lower a grade too.
 	isLower := g.Points < was.Points || was.Max > 0 && g.Points*was.Max < was.Points*g.Max
 	now := r.Submissions[Key(g)]
-	same := was.resultOfFiles(g, now.Files)
+	same := was.resultOfFiles(g, now.contents())
 	if !isLower || same == nil || now.Setup.IsZero() {
 		return nil
 	}
