@@ -186,10 +186,11 @@ func (s *Stored) ownFiles(c *Class, student *marks.Grade) (handin.HandIn, error)
 		commit = cmp.Or(commit, earlier.Commit) // the copy has none
 	}
 	graded := rec.Submissions[record.Key(student)].Files
+	isUnknown := graded == "" && rec.Submissions[record.Key(student)].Unopened.Why == "" // a refused upload has no digest
 	if h, isFound := s.SubmissionOf(student, s.Lab); isFound {
 		h.Revision.Name = cmp.Or(commit, s.Revision)
 		for _, h := range []handin.HandIn{h, h.ByFileTimes()} { // an older grader may have chosen other versions
-			if graded == "" || c.reader().Date(h, s.Lab).Digest == graded {
+			if isUnknown || c.reader().Date(h, s.Lab).Digest == graded {
 				return h, nil
 			}
 		}

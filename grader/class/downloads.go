@@ -13,27 +13,35 @@ import (
 
 // ignoreNewTimes corrects how the graded upload i was read, given its earlier and its present version.
 func (c *Class) ignoreNewTimes(i int, read *handin.HandIn, lab *marks.Lab, earlier, now matching.Version) {
-	was, isGraded := c.earlier.Submissions[read.ID]
-	if !isGraded || earlier.Checksum == "" || read.Unread {
+	if earlier.Checksum == "" || read.Unread {
 		return
 	}
+	was := c.earlier.Submissions[read.ID]
+	hasSameFiles, hasSameWork := now.Checksum == earlier.Checksum, earlier.IsGraded && was.Files == read.Digest
 	hasNewTimes := !now.From.Equal(earlier.From) || !now.Until.Equal(earlier.Until)
-	switch hasSameFiles := now.Checksum == earlier.Checksum; {
-	case hasSameFiles && was.Files == read.Digest && hasNewTimes:
-		read.Unopened = was.Unopened
-	case hasSameFiles && was.Files == read.Digest, hasSameFiles && was.Files == "":
-		read.Unopened = cmp.Or(was.Unopened, read.Unopened)
-	case hasSameFiles:
-		if g := c.earlierGrades()[read.ID]; g != nil {
-			copied := c.HandIns[i].WithFiles(storedCode(cmp.Or(c.Regrades, c.Out), g))
-			// If the copy has the new digest too, then the stubs or the grader have changed, and not the times.
-			if again := c.reader().Date(copied, lab); again.Digest == was.Files {
-				c.HandIns[i], *read = copied, again
-				read.Unopened = was.Unopened
-			}
+	if hasSameFiles && earlier.IsGraded && (hasSameWork || c.useStoredCopy(i, read, lab)) {
+		if hasNewTimes || was.Unopened.Why != "" {
+			read.Unopened = was.Unopened
 		}
-	case was.Files == read.Digest && now.From.After(earlier.From) && read.Unopened.Why == "":
-		// The graded files only seem to be newer than whatever was added.
-		read.Unopened = c.reader().Date(c.HandIns[i].WithoutTimes(), lab).Unopened
+		return
 	}
+	if hasSameFiles && hasNewTimes || hasSameWork && now.From.After(earlier.From) {
+		read.Unopened = cmp.Or(read.Unopened, c.reader().Date(c.HandIns[i].WithoutTimes(), lab).Unopened)
+	}
+}
+
+// useStoredCopy replaces upload i with the report's copy of the files that were graded before, and reports whether it
+// could. If the copy has a new digest too, then the stubs or the grader have changed, and not the times.
+func (c *Class) useStoredCopy(i int, read *handin.HandIn, lab *marks.Lab) bool {
+	g, files := c.earlierGrades()[read.ID], c.earlier.Submissions[read.ID].Files
+	if g == nil || files == "" {
+		return false
+	}
+	copied := c.HandIns[i].WithFiles(storedCode(cmp.Or(c.Regrades, c.Out), g))
+	again := c.reader().Date(copied, lab)
+	if again.Digest != files {
+		return false
+	}
+	c.HandIns[i], *read = copied, again
+	return true
 }

@@ -66,7 +66,7 @@ func (c *Class) reviewUploads(lab *marks.Lab, dated []handin.HandIn, areRead boo
 			read = dated[u.Index]
 		}
 		u.IsBlank = u.IsContested && c.isBlank(found, lab)
-		u.Version = matching.Version{ListedAt: now}
+		u.Version = matching.Version{ListedAt: now, IsGraded: u.Index >= 0}
 		if !found.IsRepository() {
 			u.From, u.Until = timesOf(found)
 			u.Checksum = checksumOf(found)

@@ -137,6 +137,20 @@ func TestANewDownloadDoesNotHideANewArchive(t *testing.T) {
 	}
 }
 
+func TestARefusedUploadCannotBeCorrectedOnceItIsReplaced(t *testing.T) {
+	o := newOffice(t, "final/greet.go", "cleo/greet.go")
+	refused := o.write("export/ada.7z", sevenZip, semesterBegin)
+	o.gradeCells("", "")
+	require.NoError(t, os.Remove(refused))
+	o.upload("ada", "unseen", 1)
+
+	stored := o.open(false)
+	g, err := stored.Find("ada")
+	require.NoError(t, err)
+	_, err = stored.ownFiles(&Class{Options: stored.Options, Lab: stored.Lab, course: o.course}, g)
+	require.Error(t, err)
+}
+
 // Version 0.18 didn't store what a cell covered.
 func TestAnOlderCellCoversWhatIsNotKnownToBeNewer(t *testing.T) {
 	for hours, want := range map[int]int{1: 10, 2: held} {

@@ -44,7 +44,8 @@ type Version struct {
 	From  time.Time `json:"from,omitzero"`
 	Until time.Time `json:"until,omitzero"`
 
-	ListedAt time.Time `json:"listed_at"` // when a grading first found these contents
+	ListedAt time.Time `json:"listed_at"`        // when a grading first found these contents
+	IsGraded bool      `json:"graded,omitempty"` // false if the upload was discarded
 }
 
 // Continue takes the times from an earlier grading's version, if the contents are the same.
