@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"distlabs/grader/handin"
+	"distlabs/grader/internal/instant"
 	"distlabs/grader/internal/matching"
 	"distlabs/grader/internal/record"
 	"distlabs/grader/internal/stubtext"
@@ -129,13 +130,13 @@ func (c *Class) isBlank(h handin.HandIn, lab *marks.Lab) bool {
 // work too, but only the .go files are sure to be.
 func timesOf(h handin.HandIn) (from, until time.Time) {
 	if len(h.Inside) > 0 {
-		at := cmp.Or(h.At, h.Uploaded())
+		at := instant.Or(h.At, h.Uploaded())
 		return at, at
 	}
 	for _, path := range h.Paths() {
 		code, all, err := newestFilesIn(path)
 		const firstZipYear = 1980 // unpacking gives this year to files without a time
-		if code = cmp.Or(code, all); err != nil || code.Year() <= firstZipYear {
+		if code = instant.Or(code, all); err != nil || code.Year() <= firstZipYear {
 			return time.Time{}, time.Time{}
 		}
 		from, until = later(from, code), later(until, all)
