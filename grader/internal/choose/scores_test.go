@@ -14,7 +14,7 @@ import (
 var notForPoints = []string{
 	"Provisional", "Files", "StandIns", "Deleted", "Stubs", "AllStubs", "ChangedTests", "LeftOut", "Refusals", "Trouble",
 	"Broken", "Warnings", "Real", "On", "Group", "Canvas", "People", "Roster", "Keys", "Doubts", "Source", "Mix",
-	"Sandbox", "Harness", "Go", "HandIn", "Uploads", "Exported", "Commit", "Choice", "Slug", "Code", "Hidden",
+	"Sandbox", "Harness", "SubmittedHarness", "Go", "HandIn", "Uploads", "Exported", "Commit", "Choice", "Slug", "Code", "Hidden",
 }
 
 // If ScoresOf dropped a new setting, commits would silently be compared without it.
