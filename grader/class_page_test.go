@@ -172,7 +172,9 @@ func TestCostlyPagesOfALargeClass(t *testing.T) {
 func findDecisions(t *testing.T, a *assistant) {
 	require.Equal(t, "What needs a decision?", a.Text("h2"))
 	questions := a.texts(".decisions summary")
-	require.Equal(t, []string{"Points are withheld: 1 submission"}, questions, "late work needs no decision")
+	require.Len(t, questions, 2, "late work needs no decision")
+	require.Equal(t, "Points are withheld: 1 submission", questions[0])
+	require.Regexp(t, "^Held, because no submission was found.*: 2 students$", questions[1])
 	a.use(".decisions summary")
 	require.Regexp(t, `override -r .* student-002 TestInitialElection4A POINTS$`, a.texts(".decisions li pre")[0])
 	a.Navigate(a.Eval("location.href").(string) + "?status=late")
