@@ -1,10 +1,12 @@
 package figures_test
 
 import (
+	"cmp"
 	"flag"
 	"fmt"
 	"os"
 	"runtime"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -126,7 +128,10 @@ func TestFigureThroughput(t *testing.T) {
 		columns: virtual,
 	}
 	for _, l := range loads(most) {
-		out.add(l, l.inVirtualTime(t))
+		// On a busy machine, Go's scheduler occasionally batches the commands differently, so we take the median.
+		runs := []measurement{l.inVirtualTime(t), l.inVirtualTime(t), l.inVirtualTime(t)}
+		slices.SortFunc(runs, func(a, b measurement) int { return cmp.Compare(a.perTrip(), b.perTrip()) })
+		out.add(l, runs[1])
 	}
 	t.Log(out.String())
 	if *plottest.Update && *full {
