@@ -135,8 +135,7 @@ func timesOf(h handin.HandIn) (from, until time.Time) {
 	}
 	for _, path := range h.Paths() {
 		code, all, err := newestFilesIn(path)
-		const firstZipYear = 1980 // unpacking gives this year to files without a time
-		if code = instant.Or(code, all); err != nil || code.Year() <= firstZipYear {
+		if code = instant.Or(code, all); err != nil || !instant.IsKnown(code) {
 			return time.Time{}, time.Time{}
 		}
 		from, until = later(from, code), later(until, all)

@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"distlabs/grader/internal/instant"
 )
 
 // Digest returns a hash of the graded files. It ignores the difference between LF and CRLF line endings.
@@ -26,7 +28,7 @@ func (s *Submission) Digest() string {
 // The files inside a student's own archive do not count, because their times come from the student's computer.
 func (h HandIn) Uploaded() (newest time.Time) {
 	add := func(at time.Time) {
-		if at.Year() > firstZipYear && at.After(newest) {
+		if instant.IsKnown(at) && at.After(newest) {
 			newest = at
 		}
 	}

@@ -1,4 +1,4 @@
-// Package instant handles times without regard to their zones.
+// Package instant compares times without regard to their zones, and allows for the imprecise times of files.
 package instant
 
 import "time"

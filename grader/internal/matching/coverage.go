@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"slices"
 	"time"
+
+	"distlabs/grader/internal/instant"
 )
 
 // A hand_in cell chooses among the uploads that the staff saw. It says nothing about an upload that arrives afterwards,
@@ -62,12 +64,9 @@ func (v *Version) Continue(earlier Version) {
 	}
 }
 
-// leastApart is the largest difference at which two times count as equal. Some file systems round to two seconds.
-const leastApart = 2 * time.Second
-
 // IsOlderThan reports whether the times show that v is older than another version.
 func (v Version) IsOlderThan(other Version) bool {
-	return !v.Until.IsZero() && other.From.Sub(v.Until) > leastApart
+	return !v.Until.IsZero() && instant.IsClearlyBefore(v.Until, other.From)
 }
 
 // Key identifies the upload with its present contents.
