@@ -11,7 +11,6 @@ import (
 	"distlabs/grader/decision"
 	"distlabs/grader/disk"
 	"distlabs/grader/handin"
-	"distlabs/grader/internal/stubtext"
 	"distlabs/grader/marks"
 	"distlabs/grader/report"
 )
@@ -93,12 +92,7 @@ func (c *Class) correctedVersion(versions []handin.HandIn, by decision.Correctio
 // hasWork reports whether a submission has any file other than the stubs.
 func (c *Class) hasWork(sub *handin.Submission) bool {
 	stubs, _ := c.course.Stubs(c.Lab) // reading the submission has reported the error
-	for name, text := range sub.Files {
-		if !stubtext.Untouched(text, stubs[name]) {
-			return true
-		}
-	}
-	return false
+	return !areUntouched(sub.Files, stubs)
 }
 
 // covers reports whether some unopened work was already there when the staff made a correction.
