@@ -17,15 +17,17 @@ func (c *Class) ignoreNewTimes(i int, read *handin.HandIn, lab *marks.Lab, earli
 		return
 	}
 	was := c.earlier.Submissions[read.ID]
-	hasSameFiles, hasSameWork := now.Checksum == earlier.Checksum, earlier.IsGraded && was.Files == read.Digest
+	hasSameWork, wasHeld := earlier.IsGraded && was.Files == read.Digest, was.Unopened.Why != ""
 	hasNewTimes := !now.From.Equal(earlier.From) || !now.Until.Equal(earlier.Until)
-	if hasSameFiles && earlier.IsGraded && (hasSameWork || c.useStoredCopy(i, read, lab)) {
-		if hasNewTimes || was.Unopened.Why != "" {
+	if now.DiffersOnlyInTimes(earlier) && earlier.IsGraded && (hasSameWork || c.useStoredCopy(i, read, lab)) {
+		if hasNewTimes || wasHeld {
 			read.Unopened = was.Unopened
 		}
 		return
 	}
-	if hasSameFiles && hasNewTimes || hasSameWork && now.From.After(earlier.From) {
+	// A moved file can change what is graded, so the new reading counts. But its times may come from a new download.
+	hasSameFiles := now.Checksum == earlier.Checksum
+	if hasSameFiles && (hasNewTimes || hasSameWork && wasHeld) || hasSameWork && now.From.After(earlier.From) {
 		read.Unopened = cmp.Or(read.Unopened, c.reader().Date(c.HandIns[i].WithoutTimes(), lab).Unopened)
 	}
 }

@@ -43,7 +43,9 @@ func (c *Class) reviewUploads(lab *marks.Lab, dated []handin.HandIn, areRead boo
 		u.Version = matching.Version{ListedAt: now, IsGraded: u.Index >= 0}
 		if !found.IsRepository() {
 			u.From, u.Until = timesOf(found)
-			u.Checksum = checksumOf(found)
+			if len(found.Inside) == 0 { // an export keeps its files' times
+				u.Checksum, u.Layout = found.ChecksumsOnDisk()
+			}
 		} else if read.History != nil {
 			u.From, u.Until = read.History.Since.At, read.History.Since.At
 		}
@@ -66,19 +68,6 @@ func contentsOf(h handin.HandIn) string {
 	const unread = "unread " // with the name, because two unreadable uploads need not be equal
 	text := fmt.Sprintln(cmp.Or(h.Digest+h.Unopened.Upload, unread+h.Student), h.Misplaced)
 	return fmt.Sprintf("%.8x", sha256.Sum256([]byte(text)))
-}
-
-// checksumOf returns the value for [matching.Version.Checksum].
-func checksumOf(h handin.HandIn) string {
-	if len(h.Inside) > 0 {
-		return "" // an export keeps its files' times
-	}
-	var sums []string
-	for _, path := range h.Paths() {
-		sums = append(sums, handin.At(path).Checksum())
-	}
-	slices.Sort(sums)
-	return strings.Join(sums, " ")
 }
 
 // isBlank reports whether an upload is known to contain no work on the lab.

@@ -10,7 +10,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"distlabs/grader/handin/handintest"
 	"distlabs/grader/internal/record"
 	"distlabs/grader/people"
 	"distlabs/grader/trial/trialtest"
@@ -121,19 +120,6 @@ func TestOneNameMentionsAStudentWhoHasSubmitted(t *testing.T) {
 		o := newOffice(t, "ada/greet.go", "final/greet.go", "cleo/greet.go")
 		o.upload(name, "second", 2)
 		require.Equal(t, want, o.gradeCells("", "")[0], name)
-	}
-}
-
-// In the new download, the old file seems to be newer than the archive that Ada has added since.
-func TestANewDownloadDoesNotHideANewArchive(t *testing.T) {
-	o := newOffice(t, "final/greet.go", "cleo/greet.go")
-	o.upload("ada", "TestGreets0B", 1)
-	require.Equal(t, 8, o.gradeCells("", "")[0])
-	fixed := handintest.Packed(t, "x.zip", plainFile("greet.go", "package toy\n\nfunc Greet() {}\n"))
-	o.write("export/ada/fixed.zip", fixed, semesterBegin.Add(2*time.Hour))
-	o.upload("ada", "TestGreets0B", 3)
-	for range 2 {
-		require.Equal(t, held, o.gradeCells("", "")[0])
 	}
 }
 

@@ -1,14 +1,8 @@
 package handin
 
 import (
-	"crypto/sha256"
 	"errors"
-	"fmt"
-	"hash/crc32"
-	"io"
-	"io/fs"
 	"maps"
-	"os"
 	"path"
 	"path/filepath"
 	"slices"
@@ -153,63 +147,4 @@ func packageOfStubs(stubs map[string][]byte) string {
 		return source.PackageName(stub)
 	}
 	return ""
-}
-
-// Checksum returns a hash of the submitted files' sizes and checksums. A .zip stores both, so an export gives the same
-// hash whether or not it is unpacked.
-func (h HandIn) Checksum() string { return digestOfSums(h.checksums()) }
-
-func digestOfSums(sums []string) string {
-	slices.Sort(sums)
-	return fmt.Sprintf("%.8x", sha256.Sum256([]byte(strings.Join(sums, "\n"))))
-}
-
-func (h HandIn) checksums() (sums []string) {
-	if len(h.Inside) == 0 {
-		sums = checksumsAt(h.Path)
-	}
-	for _, m := range h.Inside {
-		if h.export == nil || !h.export.packed() {
-			sums = append(sums, checksumsAt(filepath.Join(h.Path, m.Name))...)
-			continue
-		}
-		for name, f := range h.export.zipped {
-			isMember := name == m.Name || strings.HasSuffix(m.Name, "/") && strings.HasPrefix(name, m.Name)
-			if isMember && !strings.HasSuffix(name, "/") && !slices.ContainsFunc(strings.Split(name, "/"), ignored) {
-				sums = append(sums, fmt.Sprint(f.UncompressedSize64, f.CRC32))
-			}
-		}
-	}
-	return sums
-}
-
-// checksumsAt returns the size and checksum of a file, or of each file in a folder. It skips whatever it can't read, and
-// reads at most maxZip bytes in all.
-func checksumsAt(root string) (sums []string) {
-	if target, err := filepath.EvalSymlinks(root); err == nil {
-		root = target
-	}
-	left := int64(maxZip)
-	_ = filepath.WalkDir(root, func(at string, e fs.DirEntry, err error) error {
-		if err != nil {
-			return nil
-		}
-		isIgnored := at != root && ignored(e.Name())
-		if isIgnored && e.IsDir() {
-			return fs.SkipDir
-		}
-		info, err := e.Info()
-		if err != nil || isIgnored || !info.Mode().IsRegular() {
-			return nil
-		}
-		sum := crc32.NewIEEE()
-		if f, err := os.Open(at); err == nil {
-			n, _ := io.CopyN(sum, f, left)
-			left -= n
-			f.Close()
-		}
-		sums = append(sums, fmt.Sprint(info.Size(), sum.Sum32()))
-		return nil
-	})
-	return sums
 }

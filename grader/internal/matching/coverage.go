@@ -42,6 +42,9 @@ type Version struct {
 	// Checksum covers all of the upload's files, or is "". It is needed because their times can decide which are graded.
 	Checksum string `json:"checksum,omitempty"`
 
+	// Layout is like Checksum, but also covers the files' names.
+	Layout string `json:"layout,omitempty"`
+
 	// The work was last changed between From and Until. Both are zero if that is not known.
 	From  time.Time `json:"from,omitzero"`
 	Until time.Time `json:"until,omitzero"`
@@ -52,7 +55,7 @@ type Version struct {
 
 // Continue takes the times from an earlier grading's version, if the contents are the same.
 func (v *Version) Continue(earlier Version) {
-	if v.Checksum != "" && v.Checksum == earlier.Checksum {
+	if v.DiffersOnlyInTimes(earlier) {
 		v.Contents = earlier.Contents
 	}
 	if earlier.Contents != v.Contents {
@@ -62,6 +65,11 @@ func (v *Version) Continue(earlier Version) {
 	if !earlier.From.IsZero() && (v.From.IsZero() || earlier.From.Before(v.From)) {
 		v.From, v.Until = earlier.From, earlier.Until
 	}
+}
+
+// DiffersOnlyInTimes reports whether two versions are known to have the same files under the same names.
+func (v Version) DiffersOnlyInTimes(other Version) bool {
+	return v.Layout != "" && v.Layout == other.Layout
 }
 
 // IsOlderThan reports whether the times show that v is older than another version.
