@@ -11,6 +11,10 @@ import (
 // If an upload has several versions of the work, their times decide which one is graded. A new download gives the files
 // other times, in any order, so it must not change what an earlier grading has found.
 
+// whyReordered is the reason for a hold if the new times would choose other files. The student may have uploaded an
+// earlier version again, so only the staff can decide.
+const whyReordered = "the files' times have changed since they were graded, and another version now seems to be the newest"
+
 // ignoreNewTimes corrects how the graded upload i was read, given its earlier and its present version.
 func (c *Class) ignoreNewTimes(i int, read *handin.HandIn, lab *marks.Lab, earlier, now matching.Version) {
 	if earlier.Checksum == "" || read.Unread {
@@ -19,15 +23,23 @@ func (c *Class) ignoreNewTimes(i int, read *handin.HandIn, lab *marks.Lab, earli
 	was := c.earlier.Submissions[read.ID]
 	hasSameWork, wasHeld := earlier.IsGraded && was.Files == read.Digest, was.Unopened.Why != ""
 	hasNewTimes := !now.From.Equal(earlier.From) || !now.Until.Equal(earlier.Until)
-	if now.DiffersOnlyInTimes(earlier) && earlier.IsGraded && (hasSameWork || c.useStoredCopy(i, read, lab)) {
-		if hasNewTimes || wasHeld {
-			read.Unopened = was.Unopened
+	if now.DiffersOnlyInTimes(earlier) && earlier.IsGraded {
+		var reordered handin.Unopened
+		if !hasSameWork && read.Digest != "" { // with equal times, the upload is refused, and has no digest
+			reordered = handin.Unopened{Why: whyReordered, Upload: c.HandIns[i].Checksum()}
 		}
-		return
+		if hasSameWork || c.useStoredCopy(i, read, lab) {
+			if hasNewTimes || wasHeld {
+				read.Unopened = was.Unopened
+			}
+			read.Unopened = cmp.Or(read.Unopened, reordered)
+			return
+		}
 	}
 	// A moved file can change what is graded, so the new reading counts. But its times may come from a new download.
 	hasSameFiles := now.Checksum == earlier.Checksum
-	if hasSameFiles && (hasNewTimes || hasSameWork && wasHeld) || hasSameWork && now.From.After(earlier.From) {
+	mayBeNewDownload := hasSameFiles && (hasNewTimes || hasSameWork && wasHeld) || hasSameWork && now.From.After(earlier.From)
+	if mayBeNewDownload || was.Unopened.Why == whyReordered {
 		read.Unopened = cmp.Or(read.Unopened, c.reader().Date(c.HandIns[i].WithoutTimes(), lab).Unopened)
 	}
 }

@@ -139,8 +139,9 @@ func (s *semester) score(c *Class, h handin.HandIn) *marks.Grade {
 	g.Canvas = h.Canvas
 	g.People = h.People
 	g.Keys = h.Keys
-	if path := sub.Paths["greet.go"]; path != "" {
-		g.Code = map[string][]byte{path: sub.Files["greet.go"]}
+	g.Code = make(map[string][]byte)
+	for name, path := range sub.Paths {
+		g.Code[path] = sub.Files[name]
 	}
 	g.BeLate(s.lab.Late.Lateness(h))
 	return g
