@@ -12,7 +12,7 @@ import (
 // other times, in any order, so it must not change what an earlier grading has found.
 
 // whyReordered is the reason for a hold if the new times would choose other files. The student may have uploaded an
-// earlier version again, so only the staff can decide.
+// earlier version again, so only the staff can decide. Later gradings recognise the hold by this text, so don't reword it.
 const whyReordered = "the files' times have changed since they were graded, and another version now seems to be the newest"
 
 // ignoreNewTimes corrects how the graded upload i was read, given its earlier and its present version.
@@ -23,18 +23,8 @@ func (c *Class) ignoreNewTimes(i int, read *handin.HandIn, lab *marks.Lab, earli
 	was := c.earlier.Submissions[read.ID]
 	hasSameWork, wasHeld := earlier.IsGraded && was.Files == read.Digest, was.Unopened.Why != ""
 	hasNewTimes := !now.From.Equal(earlier.From) || !now.Until.Equal(earlier.Until)
-	if now.DiffersOnlyInTimes(earlier) && earlier.IsGraded {
-		var reordered handin.Unopened
-		if !hasSameWork && read.Digest != "" { // with equal times, the upload is refused, and has no digest
-			reordered = handin.Unopened{Why: whyReordered, Upload: c.HandIns[i].Checksum()}
-		}
-		if hasSameWork || c.useStoredCopy(i, read, lab) {
-			if hasNewTimes || wasHeld {
-				read.Unopened = was.Unopened
-			}
-			read.Unopened = cmp.Or(read.Unopened, reordered)
-			return
-		}
+	if now.DiffersOnlyInTimes(earlier) && earlier.IsGraded && c.keepEarlierReading(i, read, lab, hasNewTimes) {
+		return
 	}
 	// A moved file can change what is graded, so the new reading counts. But its times may come from a new download.
 	hasSameFiles := now.Checksum == earlier.Checksum
@@ -42,6 +32,26 @@ func (c *Class) ignoreNewTimes(i int, read *handin.HandIn, lab *marks.Lab, earli
 	if mayBeNewDownload || was.Unopened.Why == whyReordered {
 		read.Unopened = cmp.Or(read.Unopened, c.reader().Date(c.HandIns[i].WithoutTimes(), lab).Unopened)
 	}
+}
+
+// keepEarlierReading gives upload i, in which only the times may have changed, the graded files and the hold that it had
+// before. It reports whether it could.
+func (c *Class) keepEarlierReading(i int, read *handin.HandIn, lab *marks.Lab, hasNewTimes bool) bool {
+	was := c.earlier.Submissions[read.ID]
+	var reordered handin.Unopened
+	if read.Digest != was.Files {
+		if read.Digest != "" { // with equal times, the upload is refused, and has no digest
+			reordered = handin.Unopened{Why: whyReordered, Upload: c.HandIns[i].Checksum()}
+		}
+		if !c.useStoredCopy(i, read, lab) {
+			return false
+		}
+	}
+	if hasNewTimes || was.Unopened.Why != "" {
+		read.Unopened = was.Unopened
+	}
+	read.Unopened = cmp.Or(read.Unopened, reordered)
+	return true
 }
 
 // useStoredCopy replaces upload i with the report's copy of the files that were graded before, and reports whether it
