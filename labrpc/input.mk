@@ -7,9 +7,10 @@ goals = $(or $(MAKECMDGOALS),help)
 typed_names := $(sort $(foreach name,$(.VARIABLES),$(if $(findstring command line,$(origin $(name))),$(name))))
 $(foreach name,$(typed_names),$(eval typed.$(name) := $$($(name))))
 
-# $(call lab_named,NAME) is the folder of the lab with this full or short name, or empty. full_name keeps unknown names.
+# $(call lab_named,NAME) is the folder of the lab with this full name, short name or number, or empty. full_name keeps
+# unknown names.
 labs     := $(patsubst $(top)/%/.,%,$(wildcard $(top)/lab[0-9]*-*/.))
-lab_named = $(foreach short,$(patsubst ./%,%,$(1:/=)),$(filter $(short) $(short)-%,$(labs)))
+lab_named = $(foreach short,$(patsubst ./%,%,$(1:/=)),$(filter $(short) $(short)-% lab$(short)-%,$(labs)))
 full_name = $(if $(filter 1-1,$(words $1)-$(words $(call lab_named,$1))),$(call lab_named,$1),$1)
 
 # On the command line, LABS means the same as LAB, and PARTS the same as PART.

@@ -66,12 +66,12 @@ func wordsIn(list []string) []string {
 	return list
 }
 
-// canonicalLab returns "lab1-clocks" for "lab1" or "./lab1-clocks/", unless several labs match.
+// canonicalLab returns "lab1-clocks" for "1", "lab1" or "./lab1-clocks/", unless several labs match.
 func canonicalLab(labs []marks.Lab, typed string) string {
 	name := filepath.Clean(typed)
 	var matches []string
 	for _, lab := range labs {
-		if lab.Dir == name || strings.HasPrefix(lab.Dir, name+"-") {
+		if lab.Dir == name || strings.HasPrefix(lab.Dir, name+"-") || strings.HasPrefix(lab.Dir, "lab"+name+"-") {
 			matches = append(matches, lab.Dir)
 		}
 	}

@@ -23,7 +23,7 @@ func TestEveryFlagForLabsOrPartsAcceptsShortNames(t *testing.T) {
 
 func TestListsGetCanonicalNames(t *testing.T) {
 	line := newCommandLine()
-	args := []string{"release", "-lab", "lab0,./lab1-till/,lab", "-part", "0b, 0a", "-parts=0B,9z", "-handout-solutions", "lab0"}
+	args := []string{"release", "-lab", "lab0,./lab1-till/,lab", "-part", "0b, 0a", "-parts=0B,9z", "-handout-solutions", "0"}
 	require.NoError(t, line.parse(line.newParser(), args))
 	require.Equal(t, []string{"lab0-toy", "lab1-till", "lab"}, line.Release.Labs)
 	require.Equal(t, []string{"0B", "0A", "9z"}, line.Release.Parts)

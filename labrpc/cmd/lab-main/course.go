@@ -81,7 +81,7 @@ func (s session) self() string {
 	return course.Command(root)
 }
 
-// findLab returns the lab with a name, a path, or the beginning of a name.
+// findLab returns the lab with a name, a path, a number, or the beginning of a name.
 func findLab(s session, name string) (lab, error) {
 	root, err := findCourse(s)
 	if err != nil {
@@ -100,7 +100,7 @@ func findLab(s session, name string) (lab, error) {
 	if !slices.Contains(names, name) {
 		var begin []string
 		for _, n := range names {
-			if strings.HasPrefix(n, name+"-") {
+			if strings.HasPrefix(n, name+"-") || strings.HasPrefix(n, "lab"+name+"-") {
 				begin = append(begin, n)
 			}
 		}
