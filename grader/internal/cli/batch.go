@@ -6,7 +6,10 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"slices"
 	"strings"
+
+	"github.com/alecthomas/kong"
 
 	"distlabs/grader/class"
 	"distlabs/grader/say"
@@ -48,6 +51,18 @@ func (b *batchCommand) Run(ctx context.Context, program *Program, course *trial.
 		return err
 	}
 	return errors.Join(enqueue(ctx, c), c.Preview.Err())
+}
+
+// lacksBatchDatabase reports whether the parser rejected a batch command that has no database.
+func lacksBatchDatabase(err error) bool {
+	var rejected *kong.ParseError
+	if !errors.As(err, &rejected) || rejected.Context.Selected() == nil {
+		return false
+	}
+	isMissing := func(flag *kong.Flag) bool { return flag.Name == "db" && !flag.Set }
+	command := rejected.Context.Selected()
+	// If the parser stopped at a wrong argument, it hasn't read the flags after it.
+	return command.Name == "batch" && rejected.Context.Error == nil && slices.ContainsFunc(command.Flags, isMissing)
 }
 
 // commandFor returns the start of the command that grades only some parts. Their batch gets its own name, or it would
