@@ -14,6 +14,7 @@ import (
 	"distlabs/grader/disk"
 	"distlabs/grader/handin"
 	"distlabs/grader/internal/fileop"
+	"distlabs/grader/internal/lookalike"
 	"distlabs/grader/marks"
 	"distlabs/grader/people"
 	"distlabs/grader/say"
@@ -185,8 +186,13 @@ func Find(grades []*marks.Grade, student string) (*marks.Grade, error) {
 		if len(grades) == 0 {
 			return nil, fmt.Errorf("there is no %s in this report, which has no students", say.Plain(student))
 		}
+		var teams []people.Team
 		for _, g := range grades {
 			names = append(names, say.Plain(decision.NameOf(g)))
+			teams = append(teams, decision.TeamOf(g).With(g.Roster))
+		}
+		if err := lookalike.CheckPartialName(student, teams); err != nil {
+			return nil, err
 		}
 		return nil, fmt.Errorf("there is no %s in this report; choose from: %s",
 			say.Plain(student), strings.Join(names, ", "))

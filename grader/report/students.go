@@ -10,6 +10,7 @@ import (
 
 	"distlabs/grader/decision"
 	"distlabs/grader/disk"
+	"distlabs/grader/internal/lookalike"
 	"distlabs/grader/internal/record"
 	"distlabs/grader/marks"
 	"distlabs/grader/people"
@@ -158,6 +159,9 @@ func (r *Report) findStudent(grades []*marks.Grade, name string) (int, error) {
 	found := people.Find(people.Row{Who: name}, teams)
 	switch len(found) {
 	case 0:
+		if err := lookalike.CheckPartialName(name, teams); err != nil {
+			return 0, err
+		}
 		return 0, fmt.Errorf("there is no %s in this report", say.Plain(name))
 	case 1:
 		return found[0], nil

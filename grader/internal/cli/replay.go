@@ -14,6 +14,7 @@ import (
 	"distlabs/grader/handin"
 	"distlabs/grader/internal/fileop"
 	"distlabs/grader/internal/locate"
+	"distlabs/grader/internal/lookalike"
 	"distlabs/grader/marks"
 	"distlabs/grader/people"
 	"distlabs/grader/say"
@@ -58,6 +59,9 @@ func (r *replayCommand) submission(course *trial.Course, lab *marks.Lab) (*handi
 	switch fit := people.Find(people.Row{Who: r.Student}, handin.Teams(found)); {
 	case i >= 0:
 	case len(fit) == 0:
+		if err := lookalike.CheckPartialName(r.Student, handin.Teams(found)); err != nil {
+			return nil, err
+		}
 		return nil, fmt.Errorf("%s has no submission from %s", r.Path, say.Plain(r.Student))
 	case len(fit) > 1:
 		return nil, fmt.Errorf("%s has several submissions that match %s; use the name shown in the report",

@@ -17,6 +17,7 @@ import (
 	"distlabs/grader/internal/journal"
 	"distlabs/grader/internal/locate"
 	"distlabs/grader/internal/lock"
+	"distlabs/grader/internal/lookalike"
 	"distlabs/grader/report"
 	"distlabs/grader/say"
 	"distlabs/grader/trial"
@@ -75,10 +76,9 @@ func (q reportQuery) find(ctx context.Context, c *trial.Course) (string, error) 
 	if damage != nil {
 		return "", damage
 	}
-	found := slices.DeleteFunc(all, func(stored *class.Stored) bool { return !q.fits(stored) })
+	found := slices.DeleteFunc(slices.Clone(all), func(stored *class.Stored) bool { return !q.fits(stored) })
 	if len(found) == 0 {
-		return "", fmt.Errorf("cannot find a report with %s in the out folder: specify the report's folder with -r",
-			say.Plain(cmp.Or(q.test, q.student, "grades")))
+		return "", q.notFoundIn(all)
 	}
 	if q.narrow != nil {
 		if found = q.narrow(withoutSuperseded(found)); len(found) > 1 {
@@ -98,6 +98,21 @@ func (q reportQuery) fits(stored *class.Stored) bool {
 		_, err = stored.Find(q.student)
 	}
 	return err == nil || errors.Is(err, report.ErrAmbiguous) || fileop.IsDamaged(err) // the command reports these errors
+}
+
+// notFoundIn returns the error for a query that none of the reports fit. If the query has only a part of a name, the
+// error lists the matching students of the newest report that has any.
+func (q reportQuery) notFoundIn(all []*class.Stored) error {
+	if q.test == "" {
+		newestFirst := func(a, b *class.Stored) int { return b.When.Compare(a.When) }
+		for _, stored := range slices.SortedFunc(slices.Values(all), newestFirst) {
+			if _, err := stored.Find(q.student); errors.Is(err, lookalike.ErrPartialName) {
+				return fmt.Errorf("%s: %w", stored.Out, err)
+			}
+		}
+	}
+	return fmt.Errorf("cannot find a report with %s in the out folder: specify the report's folder with -r",
+		say.Plain(cmp.Or(q.test, q.student, "grades")))
 }
 
 // openReports returns the finished reports in reportFolders. It fails if a lab's newest report is damaged, because
