@@ -33,40 +33,68 @@ func staffPages(t *testing.T) []string {
 	return slices.Concat(readmes, pagesIn(t, "grader/docs"), pagesIn(t, "grader/docs/maintainers"))
 }
 
-// An instructor can read the whole manual in about an hour. Words are counted as wc -w counts them.
+// countWords counts the words in some pages. wc -w gives the same number, except that in some locales it skips symbols
+// such as arrows.
+func countWords(t *testing.T, pages ...string) (words int) {
+	t.Helper()
+	for _, page := range pages {
+		words += len(strings.Fields(trialtest.ReadText(t, page)))
+	}
+	return words
+}
+
+// A visitor can read the README in about five minutes.
+func TestTheReadmeIsShort(t *testing.T) {
+	editorial.Only(t)
+	enterRepository(t)
+	require.LessOrEqual(t, countWords(t, "README.md"), 1_350, "words in README.md")
+}
+
+// An instructor can read the whole manual in about an hour.
 func TestTheManualIsShort(t *testing.T) {
 	editorial.Only(t)
 	enterRepository(t)
-	words := 0
-	for _, page := range pagesIn(t, "grader/docs") {
-		if filepath.Base(page) != "upgrading.md" {
-			words += len(strings.Fields(trialtest.ReadText(t, page)))
-		}
-	}
-	require.LessOrEqual(t, words, 16_500, "words in grader/docs/*.md")
+	require.LessOrEqual(t, countWords(t, pagesIn(t, "grader/docs")...), 16_800, "words in grader/docs/*.md")
 }
 
-// Every page of the manual is one link away from the README, and every maintainers' page from their index.
+// The glossary stays short enough to read, and links each term to its package.
+func TestTheGlossaryIsShort(t *testing.T) {
+	editorial.Only(t)
+	enterRepository(t)
+	page := trialtest.ReadText(t, "grader/docs/maintainers/architecture.md")
+	table := regexp.MustCompile(`(?s)\n## Glossary\n.*?\|---\|\n(.*?)\n\n`).FindStringSubmatch(page)
+	require.NotNil(t, table)
+	terms := strings.Split(table[1], "\n")
+	require.LessOrEqual(t, len(terms), 15)
+	for _, row := range terms {
+		require.Regexp(t, `\]\([^)]+\) \|$`, row)
+	}
+}
+
+// The README links to the manual and to the maintainers' pages, and each of their first pages lists all the others.
 func TestEveryPageIsListed(t *testing.T) {
 	editorial.Only(t)
 	enterRepository(t)
 	readme := trialtest.ReadText(t, "README.md")
-	for _, page := range pagesIn(t, "grader/docs") {
-		require.Contains(t, readme, "](grader/docs/"+filepath.Base(page)+")")
-	}
-	index := trialtest.ReadText(t, "grader/docs/maintainers/README.md")
-	for _, page := range pagesIn(t, "grader/docs/maintainers") {
-		if name := filepath.Base(page); name != "README.md" {
-			require.Contains(t, index, "]("+name+")")
+	require.Contains(t, readme, "](grader/docs/self-study.md)")
+	for _, dir := range []string{"grader/docs", "grader/docs/maintainers"} {
+		require.Contains(t, readme, "]("+dir+"/README.md)")
+		index := trialtest.ReadText(t, dir+"/README.md")
+		for _, page := range pagesIn(t, dir) {
+			if name := filepath.Base(page); name != "README.md" {
+				require.Contains(t, index, "]("+name+")")
+			}
 		}
 	}
 }
 
-// Released programs print these paths, or write them into an instructor's course.yaml.
+// Released programs print these paths and this heading, or write them into an instructor's course.yaml.
 func TestPrintedPagesExist(t *testing.T) {
 	enterRepository(t)
-	require.FileExists(t, "grader/docs/sandboxes.md")
-	require.FileExists(t, "grader/docs/adapting.md")
+	for _, page := range []string{"adapting.md", "checklist.md", "sandboxes.md", "maintainers/targets.md"} {
+		require.FileExists(t, "grader/docs/"+page)
+	}
+	require.Contains(t, anchors(trialtest.ReadText(t, "grader/docs/adapting.md")), "finish-a-lab-with-its-released-tests")
 }
 
 var (
