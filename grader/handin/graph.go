@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"distlabs/grader/internal/commits"
+	"distlabs/grader/internal/sheet"
 	"distlabs/grader/sandbox"
 	"distlabs/grader/say"
 )
@@ -101,9 +102,10 @@ func (g *git) log(input string, options ...string) (graph commits.Graph, err err
 	return graph, err
 }
 
+// unixTime returns a commit's date. Git accepts any number, such as a time in milliseconds.
 func unixTime(seconds string) time.Time {
-	n, _ := strconv.ParseInt(seconds, 10, 64) // git has written it
-	return time.Unix(n, 0)
+	n, _ := strconv.ParseInt(seconds, 10, 64) // if it is out of range, n is the nearest limit
+	return sheet.Clamp(time.Unix(min(n, sheet.Unlimited.Unix()), 0))
 }
 
 // newestBefore returns the newest commit that was written by a time, on any branch or below tip. It may be zero.

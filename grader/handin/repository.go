@@ -126,8 +126,8 @@ func changedIn(box sandbox.Sandbox, dir string, commit *Commit, name string) (at
 	_ = commit.inRepository(box, dir, func(g *git) error { // if it fails, the time is unknown
 		text, err := g.run("", 4096, "log", "--max-count=1", "--format=%ct",
 			"--end-of-options", commit.ID, "--", ":(literal)"+name)
-		if seconds, bad := strconv.ParseInt(strings.TrimSpace(text), 10, 64); err == nil && bad == nil {
-			at = time.Unix(seconds, 0)
+		if seconds := strings.TrimSpace(text); err == nil && isNumber(seconds) {
+			at = unixTime(seconds)
 		}
 		return err
 	})

@@ -3,6 +3,7 @@ package handin
 import (
 	"errors"
 	"fmt"
+	"math"
 	"regexp"
 	"slices"
 	"strconv"
@@ -10,6 +11,7 @@ import (
 	"time"
 
 	"distlabs/grader/internal/lateday"
+	"distlabs/grader/internal/sheet"
 )
 
 // dateLayouts are the formats of a date that can be read in only one way.
@@ -79,6 +81,9 @@ func ParseDeadline(s string, zone *time.Location) (time.Time, error) { return an
 // counts as 24 hours.
 func ParseLength(s string) (time.Duration, error) {
 	l, err := parseExtraTime(s)
+	if time.Duration(l.days) > (math.MaxInt64-l.exact)/(24*time.Hour) {
+		return 0, errNoLength
+	}
 	return time.Duration(l.days)*24*time.Hour + l.exact, err
 }
 
@@ -113,7 +118,7 @@ func (o dateOrder) parse(s string, zone *time.Location) (time.Time, error) {
 		return time.Time{}, fmt.Errorf("%q is not a valid time; use the format 2026-11-30T23:59, or "+
 			"2026-11-30T23:59:00+01:00 to include a time zone", s)
 	case 1:
-		return found[0], nil
+		return sheet.Clamp(found[0]), nil
 	}
 	return time.Time{}, fmt.Errorf("%q could mean %s or %s; use the format 2026-11-30T23:59",
 		s, found[0].Format("2 January 2006"), found[1].Format("2 January 2006"))
@@ -138,7 +143,7 @@ type extraTime struct {
 
 // after returns t plus l, counting days in zone.
 func (l extraTime) after(t time.Time, zone *time.Location) time.Time {
-	return lateday.End(t.In(zone), l.days).Add(l.exact)
+	return sheet.Clamp(lateday.End(t.In(zone), l.days).Add(l.exact))
 }
 
 // DaysLate returns the number of late days, rounded up. A late day ends when the clock shows the deadline's
@@ -177,6 +182,9 @@ func parseExtraTime(s string) (l extraTime, err error) {
 			l.exact += time.Duration(n) * time.Hour
 		case 'm':
 			l.exact += time.Duration(n) * time.Minute
+		}
+		if l.exact < 0 { // it has overflowed
+			return extraTime{}, errNoLength
 		}
 		rest = rest[len(m[0]):]
 	}

@@ -6,6 +6,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"distlabs/grader/internal/sheet"
 )
 
 // Moodle writes times in the language of the teacher:
@@ -73,5 +75,5 @@ func timeOf(part func(name string) string, zone *time.Location) time.Time {
 	if at.Day() != number("day") {
 		return time.Time{}
 	}
-	return at
+	return sheet.Clamp(at)
 }

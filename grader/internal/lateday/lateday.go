@@ -15,7 +15,8 @@ func Of(at, deadline time.Time) int {
 		return 0
 	}
 	deadline, zone := onOneClock(at, deadline)
-	days := max(1, int(at.Sub(deadline)/day)-1)
+	seconds := at.Unix() - deadline.Unix() // a time.Duration ends at 292 years
+	days := max(1, int(seconds/int64(day/time.Second))-1)
 	for at.After(daysAfter(deadline, days, zone)) {
 		days++
 	}

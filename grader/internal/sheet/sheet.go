@@ -9,11 +9,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"time"
 )
-
-// Unlimited is the most generous reading of a deadline that can't be read.
-var Unlimited = time.Date(9000, 1, 1, 0, 0, 0, 0, time.UTC)
 
 // A Doubt says why a row couldn't be applied. The zero value means that its only fault is to match nobody.
 type Doubt struct {
