@@ -88,7 +88,8 @@ func exportedTogether(paths []string) *export {
 	}
 	e.found = slices.DeleteFunc(e.found, func(h HandIn) bool {
 		isNamed := func(m Member) bool { return named[strings.TrimSuffix(m.Name, "/")] }
-		return !named[filepath.Base(h.Path)] && !slices.ContainsFunc(h.Inside, isNamed)
+		isInCloud := h.refused != nil // the shell skips placeholders, because they are hidden
+		return !named[filepath.Base(h.Path)] && !slices.ContainsFunc(h.Inside, isNamed) && !isInCloud
 	})
 	e.leftOut = slices.DeleteFunc(e.leftOut, func(line string) bool {
 		path, _, _ := strings.Cut(line, ": ")
@@ -99,6 +100,7 @@ func exportedTogether(paths []string) *export {
 
 // recognise returns the export that a listing is, or nil.
 func recognise(l *listing) (*export, error) {
+	l = l.withCloudFiles()
 	for _, form := range forms {
 		e, err := form(l)
 		if err != nil {
@@ -113,10 +115,17 @@ func recognise(l *listing) (*export, error) {
 		for _, odd := range l.odd {
 			e.leftOut = append(e.leftOut, l.where(odd)+": a link or a special file")
 		}
+		for i := range e.found {
+			l.refuseIfInCloud(&e.found[i])
+		}
 		return e, nil
 	}
 	return nil, nil
 }
+
+// standInName returns a name for a group whose own name was lost in the export. The staff type it into the roster, so it
+// must not change when other groups submit.
+func (h HandIn) standInName() string { return h.marked("unnamed group", 4) }
 
 // most reports whether is accepts at least half of the names, and the names of all .go files.
 func most(names []string, is func(string) bool) bool {

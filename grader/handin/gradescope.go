@@ -17,6 +17,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
+	"distlabs/grader/internal/sheet"
 	"distlabs/grader/people"
 )
 
@@ -106,6 +107,9 @@ func gradescopeExport(l *listing) (*export, error) {
 	e := &export{form: "an export of Gradescope"}
 	if l.packed() && l.zipped == nil {
 		return e, nil
+	}
+	if l.isInCloud(gradescopeIndex) {
+		return nil, errInCloud(gradescopeIndex)
 	}
 	index, err := readGradescopeIndex(l.file(gradescopeIndex).open)
 	if err != nil {
@@ -277,7 +281,7 @@ func parseGradescope(s string) (time.Time, error) {
 	}
 	for _, layout := range layouts {
 		if at, err := time.Parse(layout, s); err == nil {
-			return at, nil
+			return sheet.Clamp(at), nil
 		}
 	}
 	return time.Time{}, fmt.Errorf("%q is not a valid time", s)

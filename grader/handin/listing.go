@@ -27,6 +27,7 @@ type listing struct {
 
 	dirs, files []string
 	odd         []string // links and special files
+	inCloud     []string // the names that iCloud's placeholders stand for
 
 	zipped map[string]*zip.File // for a .zip: its files by path
 }
@@ -94,6 +95,8 @@ func listFolder(dir string) (*listing, error) {
 	l := &listing{path: dir}
 	for _, e := range entries {
 		switch {
+		case inCloud(e.Name()):
+			l.inCloud = append(l.inCloud, nameInCloud(e.Name()))
 		case ignored(e.Name()):
 		case e.IsDir():
 			l.dirs = append(l.dirs, e.Name())
@@ -108,9 +111,12 @@ func listFolder(dir string) (*listing, error) {
 
 // level sets dirs and files to the entries directly in the archive's folder l.top.
 func (l *listing) level() {
-	l.dirs, l.files = nil, nil
+	l.dirs, l.files, l.inCloud = nil, nil, nil
 	for _, member := range l.members {
 		name, below := strings.CutPrefix(member, l.top)
+		if below && inCloud(name) && !strings.Contains(name, "/") {
+			l.inCloud = append(l.inCloud, nameInCloud(name))
+		}
 		if !below || name == "" || slices.ContainsFunc(strings.Split(name, "/"), ignored) {
 			continue
 		}

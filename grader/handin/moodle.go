@@ -11,8 +11,9 @@ import (
 
 // moodleName matches the name of a folder or file in an export of Moodle: the name and participant
 // number of a student, or the name and id of a group, the kind of submission, and for a file the name
-// that the student gave it. The students without a group have a folder without a number.
-var moodleName = regexp.MustCompile(`^(.+?)(?:_(\d+))?_assignsubmission_([a-z]+)_?(.*)$`)
+// that the student gave it. The students without a group have a folder without a number. Moodle removes
+// some punctuation, so nothing is left of a group named ":/".
+var moodleName = regexp.MustCompile(`^(.*?)(?:_(\d+))?_assignsubmission_([a-z]+)_?(.*)$`)
 
 // isFromMoodle reports whether a name that looks hidden belongs to a submission. A student with only one name is often
 // registered with the first name ".", and a group may call itself ".NET".
@@ -61,6 +62,7 @@ func moodleExport(l *listing) (*export, error) {
 			continue
 		}
 		index[h.ID] = len(e.found)
+		name = cmp.Or(name, h.standInName())
 		h.People = []people.Person{{Name: name, MoodleFolder: number}}
 		if slices.Contains(participants, name) {
 			name += " " + number
