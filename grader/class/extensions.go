@@ -75,7 +75,8 @@ func (c *Class) hasRoster() bool { return len(c.Roster.List().Rows) > 0 }
 // isAwaited reports whether a row may match nobody just because its student is still working.
 func (c *Class) isAwaited(e record.Extension) bool {
 	hasName := strings.ContainsFunc(e.Student, func(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) })
-	if c.hasRoster() || !hasName || !e.HandedIn.IsZero() || e.Commit != "" || e.Until.Equal(sheet.Unlimited) {
+	isUnreadable := e.Until.Equal(sheet.Unlimited) && e.Problem != ""
+	if c.hasRoster() || !hasName || !e.HandedIn.IsZero() || e.Commit != "" || isUnreadable {
 		return false
 	}
 	// A regrade sees no new submissions, so for it no time has passed.
