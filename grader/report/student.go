@@ -10,8 +10,10 @@ import (
 
 	"distlabs/grader/decision"
 	"distlabs/grader/disk"
+	"distlabs/grader/internal/fault"
 	"distlabs/grader/internal/fileop"
 	"distlabs/grader/marks"
+	"distlabs/grader/say"
 )
 
 // Student writes the two folders of a student. It must be called while the files of the student's runs
@@ -31,7 +33,22 @@ func (r *Report) Student(g *marks.Grade) error {
 
 // StudentIn is like [Report.Student], but writes the two folders below another folder. The caller must move them into
 // the report before it calls [Report.Class].
+//
+// One submission must not stop the class. So if its pages can't be written, StudentIn withholds the points in g, and
+// writes pages that only explain why. A fault of the computer, such as a full disk, is still an error.
 func (r *Report) StudentIn(folder string, g *marks.Grade, overrides []decision.Override) error {
+	err := r.writeStudent(folder, g, overrides)
+	if err != nil && !fault.IsFromSystem(err) {
+		withholdResult(g, err)
+		err = r.writeStudent(folder, g, overrides)
+	}
+	if err != nil {
+		return fmt.Errorf("write the pages for %s: %w", say.Plain(g.Student), err)
+	}
+	return nil
+}
+
+func (r *Report) writeStudent(folder string, g *marks.Grade, overrides []decision.Override) error {
 	decision.Apply(g, overrides)
 	staff := filepath.Join(folder, "staff", g.Slug)
 	student := filepath.Join(folder, "students", g.Slug)
@@ -49,7 +66,7 @@ func (r *Report) StudentIn(folder string, g *marks.Grade, overrides []decision.O
 		err = shareTraces(shown, staff, student)
 	}
 	if err != nil {
-		return fmt.Errorf("report on %s: %w", g.Student, err)
+		return err
 	}
 	if r.pagesWritten == nil {
 		r.pagesWritten = make(map[string]bool)

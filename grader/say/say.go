@@ -50,6 +50,9 @@ func Slug(name string) string {
 	if safe == "" {
 		return "student"
 	}
+	if strings.EqualFold(safe, "members.json") { // a report keeps this file beside the students' folders
+		return safe + "_"
+	}
 	if most := 80; len(safe) > most {
 		sum := fnv.New32a()
 		sum.Write([]byte(name))

@@ -17,6 +17,7 @@ func TestSlugIsSafeAsAFolder(t *testing.T) {
 		"Zoe\u0308":         "Zoë",
 		"李示例":               "李示例",
 		"a/b\\c":            "a_b_c",
+		"members.json":      "members.json_",
 		".hidden":           "hidden",
 		"lab1_ada-2.backup": "lab1_ada-2.backup",
 	} {

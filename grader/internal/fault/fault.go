@@ -11,6 +11,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"syscall"
 	"time"
 
 	"distlabs/grader/sandbox"
@@ -25,6 +26,30 @@ func Errorf(format string, args ...any) error { return fault{fmt.Errorf(format, 
 
 // Is reports whether err is a fault of the computer.
 func Is(err error) bool { return errors.As(err, new(fault)) }
+
+// nameErrors are the ways in which a disk refuses a name: it is too long, has a character that the disk forbids, or is
+// needed for both a file and a folder.
+var nameErrors = []syscall.Errno{
+	syscall.ENAMETOOLONG,
+	syscall.EILSEQ, syscall.EINVAL, syscall.ENOENT,
+	syscall.EEXIST, syscall.EISDIR, syscall.ENOTDIR,
+}
+
+// IsFromSystem reports whether the computer is to blame for any part of an error in writing files. Their names and
+// contents can't explain a full disk, for example.
+func IsFromSystem(err error) bool {
+	switch err := err.(type) {
+	case fault:
+		return true
+	case syscall.Errno:
+		return !slices.Contains(nameErrors, err)
+	case interface{ Unwrap() []error }:
+		return slices.ContainsFunc(err.Unwrap(), IsFromSystem)
+	case interface{ Unwrap() error }:
+		return IsFromSystem(err.Unwrap())
+	}
+	return false
+}
 
 // Pauses are the waits before each retry, during which other processes can end. Tests may shorten them.
 var Pauses = []time.Duration{200 * time.Millisecond, 2 * time.Second}
