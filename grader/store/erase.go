@@ -33,7 +33,7 @@ func (s *Store) Erase(ctx context.Context, students ...string) (results int64, e
 		return 0, errors.New("there are still runs in the queue: try again when they have finished")
 	}
 	for _, student := range students {
-		if _, err := s.db.ExecContext(ctx, `DELETE FROM grader_batches WHERE student = $1`, student); err != nil {
+		if _, err := s.db.ExecContext(ctx, `DELETE FROM grader_batches WHERE student = $1`, storedName(student)); err != nil {
 			return 0, err
 		}
 	}

@@ -22,9 +22,13 @@ func (s *Store) PutTask(ctx context.Context, batch, student string, t Task, plan
 		return err
 	}
 	_, err := s.db.ExecContext(ctx, `INSERT INTO grader_batches (batch, task, student, planned) VALUES ($1, $2, $3, $4)
-		ON CONFLICT (batch, student, task) DO UPDATE SET planned = excluded.planned`, batch, t.Key, student, planned)
+		ON CONFLICT (batch, student, task) DO UPDATE SET planned = excluded.planned`, batch, t.Key, storedName(student), planned)
 	return err
 }
+
+// storedName replaces the invalid UTF-8 in a student's name, as JSON does in the report. A folder's name can contain any
+// bytes, but PostgreSQL would reject them.
+func storedName(student string) string { return string([]rune(student)) }
 
 // Task returns a task. found reports whether it exists, and wanted whether a batch still needs it.
 func (s *Store) Task(ctx context.Context, key string) (t Task, found, wanted bool, err error) {
@@ -53,7 +57,7 @@ func (s *Store) Renew(ctx context.Context, batch string, students []string) erro
 	err := s.each(ctx, func(rows *sql.Rows) error {
 		var student string
 		err := rows.Scan(&student)
-		if !slices.Contains(students, student) {
+		if !slices.ContainsFunc(students, func(name string) bool { return storedName(name) == student }) {
 			others = append(others, student)
 		}
 		return err
@@ -68,7 +72,7 @@ func (s *Store) Renew(ctx context.Context, batch string, students []string) erro
 func (s *Store) Replace(ctx context.Context, batch, student, task string) error {
 	_, err := s.db.ExecContext(ctx, `DELETE FROM grader_batches WHERE batch = $1 AND student = $2
 		AND NOT EXISTS (SELECT 1 FROM grader_batches WHERE batch = $1 AND student = $2 AND task = $3)`,
-		batch, student, task)
+		batch, storedName(student), task)
 	return err
 }
 

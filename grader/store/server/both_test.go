@@ -122,6 +122,28 @@ func TestBlobs(t *testing.T) {
 	})
 }
 
+// A student's folder may have a name in Latin-1.
+func TestNamesThatAreNotUTF8(t *testing.T) {
+	onBoth(t, func(t *testing.T, open func() *store.Store) {
+		s := open()
+		defer s.Close()
+		const name = "Zo\xeb"
+		task := store.Task{Key: "task", Suite: "suite", Spec: []byte("{}")}
+		require.NoError(t, s.PutTask(t.Context(), "b", name, task, 1))
+		require.NoError(t, s.Renew(t.Context(), "b", []string{name}))
+		require.NoError(t, s.Replace(t.Context(), "b", name, task.Key))
+		needs, err := s.Needs(t.Context())
+		require.NoError(t, err)
+		require.Len(t, needs, 1)
+
+		_, err = s.Erase(t.Context(), name)
+		require.NoError(t, err)
+		needs, err = s.Needs(t.Context())
+		require.NoError(t, err)
+		require.Empty(t, needs)
+	})
+}
+
 // A new batch with the same name replaces the tasks of the old one.
 func TestTasksOfABatch(t *testing.T) {
 	onBoth(t, func(t *testing.T, open func() *store.Store) {
