@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"distlabs/grader/internal/instant"
-	"distlabs/grader/internal/sheet"
 )
 
 // Digest returns a hash of the graded files. It ignores the difference between LF and CRLF line endings.
@@ -30,7 +29,7 @@ func (s *Submission) Digest() string {
 func (h HandIn) Uploaded() (newest time.Time) {
 	add := func(at time.Time) {
 		if instant.IsKnown(at) && at.After(newest) {
-			newest = sheet.Clamp(at)
+			newest = at
 		}
 	}
 	for _, m := range h.Inside {
