@@ -28,8 +28,8 @@ type Correction struct {
 	When    time.Time `json:"when"`
 	Changed []string  `json:"changed,omitempty"` // see [marks.Corrected]
 
-	// Upload is the checksum of everything that the student had submitted, or "unknown". It is empty up to version 0.18,
-	// in which Of didn't account for archives beside other work.
+	// Upload is the checksum of everything that the student had submitted, or a word if it is unknown. It is empty up to
+	// version 0.18, in which Of didn't account for archives beside other work.
 	Upload string `json:"upload,omitempty"`
 }
 

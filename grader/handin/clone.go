@@ -76,16 +76,13 @@ func (h HandIn) readClone(box sandbox.Sandbox, dir string) (*Tree, *Commit, erro
 	tree.git = gitDir(dir)
 	tree.blobIDs = blobIDsOf(files)
 	committed := func(name string) bool {
-		text, id := tree.Go[name], ids[name]
+		text, id := tree.files[name].text, ids[name]
 		return id == blobID(text, id) || id == blobID(withLF(text), id) || id == blobID(pointerTo(text), id)
 	}
 	if unread == nil {
-		for _, archive := range tree.packed {
-			archive.at = time.Time{} // it shows only when git wrote the file
-		}
 		tree.changed = func(name string) time.Time {
-			if f := tree.files[name]; f != nil && !committed(name) {
-				return f.at
+			if tree.files[name] != nil && !committed(name) {
+				return time.Time{}
 			}
 			return changedIn(box, gitDir(dir), commit, name)
 		}

@@ -103,6 +103,8 @@ func (s snapshot) changedStubs(stubs map[string][]byte) (names []string) {
 }
 
 // EditedCopies returns the paths of the files outside the labs' folders that are changed versions of stubs.
+//
+// Deprecated: [HandIn.FindUnopened] finds all work that is in the wrong folder.
 func (t *Tree) EditedCopies(stubs map[string][]byte) (paths []string) {
 	for dir, names := range t.versionsOf(stubs) {
 		for _, name := range names {

@@ -2,18 +2,18 @@ package handin
 
 import (
 	"errors"
-	"maps"
 	"path"
 	"path/filepath"
 	"slices"
 	"strings"
+	"time"
 
-	"distlabs/grader/internal/stubtext"
+	"distlabs/grader/internal/unexported"
 	"distlabs/labrpc/source"
 )
 
-// Unopened describes work that the grader couldn't open, or whose versions it couldn't choose between. That says nothing
-// about what the work is worth, so the report holds the grade. The zero value means that there is no such work.
+// Unopened describes work that the grader couldn't open, or that it left out although it may be the newest. That says
+// nothing about what the work is worth, so the report holds the grade. The zero value means that there is no such work.
 type Unopened struct {
 	Why string `json:"why"`
 
@@ -27,12 +27,21 @@ type Unopened struct {
 	// IsNew is true if the work arrived after the staff had corrected the submission.
 	IsNew bool `json:"new,omitempty"`
 
-	names string // one on each line; a slice would keep values from being compared
+	// These have one element on each line, because slices would keep values from being compared.
+	names     string
+	misplaced string // the paths of the .go files outside the labs' folders
+}
+
+func init() {
+	unexported.WrittenAt = func(h any) time.Time { return h.(HandIn).writtenAt() }
+	unexported.Misplaced = func(u any) []string { return linesOf(u.(Unopened).misplaced) }
 }
 
 // Names returns the base names of the unopened files. It returns nil for a refused submission, or a stored value.
-func (u Unopened) Names() []string {
-	return strings.FieldsFunc(u.names, func(r rune) bool { return r == '\n' })
+func (u Unopened) Names() []string { return linesOf(u.names) }
+
+func linesOf(text string) []string {
+	return strings.FieldsFunc(text, func(r rune) bool { return r == '\n' })
 }
 
 // FindUnopened returns the work that reading the submission has missed. tree, commit and err are the results of
@@ -56,10 +65,13 @@ func (h HandIn) FindUnopened(tree *Tree, commit *Commit, err error, stubs map[st
 		return Unopened{}
 	}
 	u := Unopened{IfRejected: true}
-	var reasons, paths, rivalSums []string
+	var reasons, names, misplaced, paths, rivalSums []string
 	for _, work := range found {
 		u.IfRejected = u.IfRejected && work.ifRejected
-		u.names += filepath.Base(work.file.name) + "\n"
+		names = append(names, filepath.Base(work.file.name))
+		if work.isMisplaced {
+			misplaced = append(misplaced, work.file.name)
+		}
 		reasons = append(reasons, work.why)
 		paths = append(paths, work.file.outermost().name)
 		if slices.Contains(h.rivals, work.file.name) {
@@ -69,7 +81,8 @@ func (h HandIn) FindUnopened(tree *Tree, commit *Commit, err error, stubs map[st
 	const most = 5
 	reasons = compact(reasons...)
 	u.Why = strings.Join(reasons[:min(len(reasons), most)], "; ")
-	if isCommit {
+	u.names, u.misplaced = strings.Join(names, "\n"), strings.Join(misplaced, "\n")
+	if isCommit && rivalSums == nil {
 		u.Upload = tree.digestOf(paths)
 	} else {
 		u.Upload = digestOfSums(append(h.checksums(), rivalSums...))
@@ -109,42 +122,4 @@ func (t *Tree) digestOf(paths []string) string {
 		}
 	}
 	return digestOfSums(sums)
-}
-
-// undecidedFolders returns the folders with work on the stubs' lab, if none of them was taken as the lab's folder.
-func (t *Tree) undecidedFolders(stubs map[string][]byte) []string {
-	pkg := packageOfStubs(stubs)
-	for name, text := range t.Go {
-		if source.IsStudentFile(name) && source.PackageName(text) == pkg {
-			return nil
-		}
-	}
-	return t.foldersWithWork(stubs)
-}
-
-// foldersWithWork returns the ungraded folders with a changed version of a stub, which may have another name.
-func (t *Tree) foldersWithWork(stubs map[string][]byte) []string {
-	dirs := slices.Collect(maps.Keys(t.versionsOf(stubs)))
-	for _, v := range t.byPackage()[packageOfStubs(stubs)] {
-		if t.Labs[path.Dir(v.name)] != "" || fromTheCourse.MatchString(v.name) {
-			continue
-		}
-		declared := source.Declared(v.text)
-		isDeclared := func(name string) bool { return slices.Contains(declared, name) }
-		for _, stub := range stubs {
-			if slices.ContainsFunc(source.Declared(stub), isDeclared) && !stubtext.Untouched(v.text, stub) {
-				dirs = append(dirs, path.Dir(v.name))
-			}
-		}
-	}
-	slices.Sort(dirs)
-	return slices.Compact(dirs)
-}
-
-// packageOfStubs returns the package of one lab's stubs.
-func packageOfStubs(stubs map[string][]byte) string {
-	for _, stub := range stubs {
-		return source.PackageName(stub)
-	}
-	return ""
 }

@@ -6,6 +6,9 @@ type cause struct {
 	command        string // the arguments of override, or ""; with replace, Report.Replace removes the cause
 	flag           string // without a command: the flag to add to the grade command, or ""
 
+	// If correct can settle the question too, the advice begins with what the staff must do before they run it.
+	beforeCorrection, correctionReason string
+
 	isFact         bool // the staff need not decide anything, unless it holds the grade
 	isOneDecision  bool // one command settles it for all students
 	hasLongDetails bool // each student needs a separate line, but the advice is the same
@@ -26,7 +29,7 @@ const (
 	correctList    = "Correct the list, run grader fetch, and grade again"
 	nameMembers    = "If students worked in groups, enter each member's upload in the roster's hand_in column, and grade again"
 	nameSubmission = `Enter the submission's name (or "none") in the roster's hand_in column, then grade again`
-	takeOutFiles   = "To grade it, take the lab's .go files out of the upload"
+	orAccept       = "To accept the current points instead"
 	orRefuse       = ". To accept a student's current points instead, which refuses the extension"
 	orReplace      = ". To go ahead and upload 0 (or any points you awarded)"
 )
@@ -222,10 +225,20 @@ var (
 		advice: "Grade again so that the grader can pick the best commit",
 	}
 	unopened = cause{
-		reason:         "the grader couldn't open the submission or choose between its versions",
-		advice:         "To accept the current points instead", // follows takeOutFiles
-		command:        replace,
-		hasLongDetails: true,
+		reason:           "the submission may contain work that wasn't graded",
+		beforeCorrection: "To grade it, take the lab's .go files out of the upload",
+		correctionReason: "unpacked by the staff",
+		advice:           orAccept,
+		command:          replace,
+		hasLongDetails:   true,
+	}
+	misplaced = cause{
+		reason:           "some work is in the wrong folder",
+		beforeCorrection: "To grade it, check that it is the student's newest work and was on time",
+		correctionReason: "wrong folder",
+		advice:           orAccept,
+		command:          replace,
+		hasTwoGrades:     true,
 	}
 	staleTime = cause{
 		reason:  `the files have changed, but their "handed in" time hasn't`,
@@ -239,12 +252,12 @@ var (
 		command: replace,
 	}
 	lostFiles = cause{
-		reason: "the resubmission lacks work that earned points before",
-		advice: "To grade the files together, copy the missing ones from the earlier submission into the new one, and " +
-			"grade again. To keep the earlier grade, put the earlier submission back and enter its time in the " +
-			`"handed in" column of the -extensions file. To accept the current points instead`,
-		command:        replace,
-		hasLongDetails: true,
+		reason:           "the resubmission lacks work that earned points before",
+		beforeCorrection: "To grade the files together, take the missing ones from the earlier submission",
+		correctionReason: "from the earlier submission",
+		advice:           orAccept,
+		command:          replace,
+		hasLongDetails:   true,
 	}
 	lostInCommit = cause{
 		reason: "the graded commit lacks work that earned points before",

@@ -45,19 +45,14 @@ func (v *ClassView) Questions() []*openDecision {
 		r.suggestedMatches(),
 		withCount("student", r.decisionAbout(similarName, v.uncertainMatches())),
 		withCount("submission", &openDecision{
-			Title:  "Not graded, because " + unopened.reason,
-			Advice: takeOutFiles + ", and run the command below. To accept the current points instead, settle the match first.",
+			Title:  "Unmatched, with work that wasn't graded",
+			Advice: unopened.beforeCorrection + ", and run the command below. To accept the current points instead, settle the match first.",
 			Cases:  r.unopenedWithoutStudent(),
 		}),
 	}
 	all = slices.Concat(all, r.unmatchedExtensions(), v.omittedRows())
 	all = append(all,
 		withCount("submission", r.decisionAbout(uncertainTime, v.casesWith(uncertainTime))),
-		withCount("submission", &openDecision{
-			Title:  "Work in the wrong folder",
-			Advice: misplacedAdvice,
-			Cases:  r.misplacedWork(),
-		}),
 		withCount("decision", &openDecision{
 			Title:  "Made before a resubmission",
 			Advice: "These students have resubmitted since you set their points.",
@@ -225,8 +220,8 @@ func (v *ClassView) omittedRows() (all []*openDecision) {
 		p, why := rows[0].platform, rows[0].cause
 		q := &openDecision{Title: "Held, because " + rows[0].reason, Advice: rows[0].advice + ":"}
 		switch why.reason {
-		case unopened.reason:
-			q.Advice = takeOutFiles + ", and run the first command. " + rows[0].advice + ", run the second:"
+		case unopened.reason, misplaced.reason, lostFiles.reason:
+			q.Advice = why.beforeCorrection + ", and run the first command. " + rows[0].advice + ", run the second:"
 		case newerUpload.reason:
 			q.Advice = fmt.Sprintf("%s the first command. %s for a student, run the command under their name:",
 				r.suggestionAdvice(), rows[0].advice)
@@ -267,8 +262,8 @@ func (v *ClassView) omittedRows() (all []*openDecision) {
 			if why.command != "" && !why.isOneDecision {
 				c.Commands = []string{r.overrideCommand(why.command, record.Identifier(u.student))}
 			}
-			if why == unopened {
-				c.Commands = slices.Insert(c.Commands, 0, r.unpackedCommand(record.Identifier(u.student)))
+			if why.beforeCorrection != "" {
+				c.Commands = slices.Insert(c.Commands, 0, r.correctCommand(u.question, record.Identifier(u.student)))
 			}
 			if u.other != nil {
 				c.Text += fmt.Sprintf(". To give %s, run the first command. %s, then run the second.",

@@ -49,10 +49,6 @@ func (r *Report) News(about ...*marks.Grade) []string {
 	}
 	lines = append(lines, r.correctionReminder()...)
 	if !r.Opened { // the other commands leave this to the class page
-		for _, c := range r.misplacedWork() {
-			lines = append(lines, fmt.Sprintf("%s has work in the wrong folder: %s. %s %s",
-				say.Plain(c.Student), c.Text, misplacedAdvice, c.Commands[0]))
-		}
 		lines = append(lines, r.withoutFeedback()...)
 	}
 	switch err := r.Withheld(); {

@@ -174,8 +174,9 @@ func (r *Report) advice(q question, student string) string {
 	case q.cause == newerUpload:
 		return fmt.Sprintf("%s `%s`. %s: %s",
 			r.suggestionAdvice(), r.gradeCommand(newRoster), q.advice, r.overrideCommand(replace, student))
-	case q.cause == unopened:
-		return r.unopenedAdvice(q, student)
+	case q.cause.beforeCorrection != "":
+		return fmt.Sprintf("%s, and run `%s`. %s: %s",
+			q.cause.beforeCorrection, r.correctCommand(q, student), q.advice, r.overrideCommand(replace, student))
 	case q.cause == fallen:
 		return r.fallAdvice(student)
 	case q.other != nil:

@@ -22,6 +22,7 @@ type question struct {
 	detail         string      // the values that explain it, or ""
 	blocks         bool        // it holds the grade; false once the staff have confirmed it
 	other          *otherGrade // nil unless the staff can choose between two grades
+	files          string      // the quoted files for the command correct, or "" if the staff must supply them
 
 	// key identifies a question about the graded files, and is "" for other questions. When the staff confirm the
 	// question, the report stores its key.
@@ -214,9 +215,11 @@ func (f gradeFacts) warnings() (all questions) {
 	for _, warning := range f.today.submission.FetchWarnings {
 		warn(missingFetches, warning)
 	}
-	if g := f.grade; len(g.Doubts) > 0 {
+	// These doubts have held the grade, so accepting the points has settled them.
+	isSettled := f.isAccepted() && (f.today.submission.RejectedTime != "" || f.aboutCommits() != nil && !f.aboutCommits().isHeld())
+	if g := f.grade; len(g.Doubts) > 0 && !isSettled {
 		warn(uncertainTime, strings.Join(g.Doubts, " "))
-	} else if g.Choice == nil && untimed(g) && isLate(g) && (f.lab.Late.PerDay > 0 || f.lab.Late.Until > 0) {
+	} else if g.Doubts == nil && g.Choice == nil && untimed(g) && isLate(g) && (f.lab.Late.PerDay > 0 || f.lab.Late.Until > 0) {
 		warn(uncertainTime, "The submission time is unknown, so no late penalty was applied.")
 	}
 	return all

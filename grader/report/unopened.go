@@ -1,10 +1,16 @@
 package report
 
 import (
+	"cmp"
 	"fmt"
+	"path"
+	"path/filepath"
+	"strings"
 
+	"distlabs/grader/disk"
 	"distlabs/grader/handin"
 	"distlabs/grader/internal/record"
+	"distlabs/grader/internal/shell"
 	"distlabs/grader/marks"
 	"distlabs/grader/say"
 )
@@ -12,13 +18,19 @@ import (
 // The student's report explains why a submission was refused, but a limit of the grader is no evidence that the work is
 // worth nothing. So the staff either grade its files as a correction, which keeps the late penalty, or confirm the points.
 
-// aboutUnopened returns a question if work that the grader couldn't open may earn more.
+// aboutUnopened returns a question if work that wasn't graded may earn more.
 func (f gradeFacts) aboutUnopened() questions {
 	work := f.today.submission.Unopened
 	if f.recorded.WasFinal || !couldGainFrom(f.grade, work) {
 		return nil
 	}
-	return questions{f.askAboutFiles(unopened, "unopened "+work.Upload, work.Why)}
+	c, files := unopened, misplacedFiles(f.grade, f.today.submission.Misplaced)
+	if files != "" {
+		c = misplaced
+	}
+	q := f.askAboutFiles(c, "unopened "+work.Upload, work.Why)
+	q.files = files
+	return questions{q}
 }
 
 // couldGainFrom reports whether a result lacks points, and has unopened work that the staff haven't dealt with. A
@@ -34,15 +46,30 @@ func couldGainFrom(g *marks.Grade, work handin.Unopened) bool {
 	return g.Points == 0 || !g.Complete()
 }
 
-// unpackedCommand returns the command that grades the files which the staff have taken out of a student's upload.
-func (r *Report) unpackedCommand(student string) string {
-	return r.correctCommand(student, "unpacked by the staff", []string{"FILES"})
+// misplacedFiles returns a submission's misplaced files as arguments of a command. It returns "" unless they are all in
+// one folder on the staff's disk, because the staff must otherwise choose or unpack them.
+func misplacedFiles(g *marks.Grade, paths []string) string {
+	var files []string
+	for _, name := range paths {
+		file := filepath.Join(g.HandIn, name)
+		if !disk.Exists(file) || path.Dir(name) != path.Dir(paths[0]) {
+			return ""
+		}
+		files = append(files, shell.Path(say.Plain(file)))
+	}
+	return strings.Join(files, " ")
 }
 
-// unopenedAdvice gives both ways out of the hold.
-func (r *Report) unopenedAdvice(q question, student string) string {
-	return fmt.Sprintf("%s, and run `%s`. %s: %s",
-		takeOutFiles, r.unpackedCommand(student), q.advice, r.overrideCommand(replace, student))
+// correctCommand returns the command that settles a question by grading a student's submission with other files.
+func (r *Report) correctCommand(q question, student string) string {
+	words := []string{say.Grader(), "correct", "-r", say.Quote(r.Out)}
+	for _, flag := range []string{"-course", "-sandbox", "-any-go", "-no-settings", "-unsafe"} {
+		if typed := r.argument(flag); typed != "" {
+			words = append(words, typed)
+		}
+	}
+	words = append(words, "-deduct 0 -reason", say.Quote(q.cause.correctionReason), "--", say.Quote(say.Plain(student)))
+	return strings.Join(append(words, cmp.Or(q.files, "FILES")), " ")
 }
 
 // unopenedWithoutStudent returns a case for each submission that will be held as soon as its student is known, so that
@@ -52,7 +79,7 @@ func (r *Report) unopenedWithoutStudent() (cases []openCase) {
 		work := r.newRecord.Submissions[record.Key(g)].Unopened
 		if couldGainFrom(g, work) && !r.hasStudent(g) && r.newRecord.HasOpenSuggestions() {
 			c := caseOf(g, say.Plain(work.Why))
-			c.Commands = []string{r.unpackedCommand(g.Slug)}
+			c.Commands = []string{r.correctCommand(ask(unopened, ""), g.Slug)}
 			cases = append(cases, c)
 		}
 	}
@@ -62,8 +89,8 @@ func (r *Report) unopenedWithoutStudent() (cases []openCase) {
 // unopenedLines is [Report.unopenedWithoutStudent] for the terminal.
 func (r *Report) unopenedLines() (lines []string) {
 	for _, c := range r.unopenedWithoutStudent() {
-		lines = append(lines, fmt.Sprintf("%s wasn't graded (%s). %s, and run: %s",
-			say.Plain(c.Student), c.Text, takeOutFiles, c.Commands[0]))
+		lines = append(lines, fmt.Sprintf("%s has work that wasn't graded (%s). %s, and run: %s",
+			say.Plain(c.Student), c.Text, unopened.beforeCorrection, c.Commands[0]))
 	}
 	return lines
 }

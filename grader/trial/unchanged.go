@@ -7,7 +7,6 @@ import (
 	"os/exec"
 	"path"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -33,19 +32,19 @@ func (c *Course) Unchanged(sub *handin.Submission, lab *marks.Lab) (paths []stri
 	return paths, len(own) > 0 && unchanged(own, stubs), err
 }
 
-// placeForCode matches a stub's comment, and captures the parts that it names.
-var placeForCode = regexp.MustCompile(`Your code here \(([^)]*)\)`)
+// isForPart reports whether a stub has a place for the code of one of the parts.
+func isForPart(stub []byte, parts []marks.Part) bool {
+	marked := source.MarkedParts(string(stub))
+	return slices.ContainsFunc(parts, func(p marks.Part) bool { return slices.Contains(marked, p.Name) })
+}
 
 // unwrittenStubs returns those of a lab's stubs that belong to a graded part, and that the student hasn't replaced.
 func unwrittenStubs(sub *handin.Submission, lab *marks.Lab, stubs map[string][]byte) map[string][]byte {
-	namesGradedPart := func(match [][]byte) bool {
-		return slices.ContainsFunc(lab.Parts, func(p marks.Part) bool { return bytes.Contains(match[1], []byte(p.Name)) })
-	}
 	unwritten := make(map[string][]byte)
 	for name, stub := range stubs {
 		text, isSubmitted := sub.Files[name]
 		isReplaced := isSubmitted && !stubtext.Untouched(text, stub) || slices.Contains(sub.Deleted, name)
-		if !isReplaced && slices.ContainsFunc(placeForCode.FindAllSubmatch(stub, -1), namesGradedPart) {
+		if !isReplaced && isForPart(stub, lab.Parts) {
 			unwritten[name] = stub
 		}
 	}

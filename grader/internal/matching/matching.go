@@ -107,6 +107,9 @@ func New(rows []people.Row, decisions []Decision, all []people.Team) *Matching {
 	for _, p := range m.Places {
 		for _, u := range p.Candidates {
 			u.IsContested = u.IsContested || p.Row.HandIn != "" || len(p.Candidates) > 1
+			if p.Match != nil {
+				p.Match.IsContested = true
+			}
 		}
 		p.suggest()
 	}

@@ -49,6 +49,7 @@ func (o Old) Record() *Record {
 	for _, g := range o.Grades {
 		s := SubmissionOf(g, o.Dates)
 		s.Files = o.Files[Key(g)]
+		s.ByFileTimes = true
 		r.Submissions[Key(g)] = s
 	}
 	rows := o.rows()
