@@ -10,12 +10,9 @@ import (
 	"distlabs/labrpc/source"
 )
 
-// markReplaced records which parts ran on stubs because files were rejected, so that reports don't blame the student
-// for what the stubs did. missing lists the stubs that were already in use before any file was rejected.
+// markReplaced records which parts ran on stubs because files were rejected or missing, so that reports don't blame the
+// student for what the stubs did. missing lists the stubs that were already in use before any file was rejected.
 func (g *Grading) markReplaced(grade *marks.Grade, sub *handin.Submission, missing []string) error {
-	if len(grade.Refusals) == 0 {
-		return nil
-	}
 	stubs, err := g.Course.Stubs(g.Lab)
 	if err != nil {
 		return err

@@ -12,21 +12,18 @@ import (
 	"distlabs/grader/report"
 )
 
-// setup returns what the staff have chosen for a grading of a lab.
-func (o *Options) setup(lab *marks.Lab) record.Setup {
-	return record.SetupOf(lab, o.plan(), o.Race, o.Settings)
-}
-
 // prepareForFalls supplies what the report needs to compare today's results with the final grades in earlier, which may
-// be nil.
+// be nil. Without a setup, no grade is held for falling.
 func (c *Class) prepareForFalls(earlier *record.Record) {
-	setup := c.setup(c.Lab)
+	if c.Sample { // people grade it with other flags to try them out
+		return
+	}
+	setup := record.SetupOf(c.Lab, c.course.Labs, c.Settings)
 	for id, facts := range c.submissions {
 		facts.Setup = setup
 		c.submissions[id] = facts
 	}
 	if earlier != nil {
-		earlier.AcceptsFalls = c.Regrades != ""
 		c.renewDigests(earlier)
 	}
 }
@@ -76,8 +73,8 @@ func restoreFinals(out string, r *record.Record) {
 		grades = append(grades, all...)
 	}
 	var setup record.Setup
-	if kept, err := read(out); err == nil && len(grades) > 0 {
-		setup = kept.setup(new(marks.Lab{Dir: kept.Lab}).Of(grades[0]))
+	if kept, err := read(out); err == nil && len(grades) > 0 && !kept.Sample {
+		setup = record.SetupOf(new(marks.Lab{Dir: kept.Lab}).Of(grades[0]), nil, kept.Settings)
 	}
 	r.RestoreFinals(setup, grades, uploadedBases(out))
 }

@@ -163,12 +163,12 @@ func TestTheStaffChooseBetweenCopies(t *testing.T) {
 	require.Equal(t, []int{8, 10, 0}, o.finalColumn(), "the other copies have no rows")
 }
 
-// Cleo's folder mentions Ben's login.
+// Cleo's folder mentions Ben's login. A "none" that was typed before the first grading doesn't cover it.
 func TestAWrongSuggestionCausesNoZero(t *testing.T) {
 	for cells, want := range map[[2]string][]int{
 		{"", ""}:               {10, held, held},
-		{"none", ""}:           {10, 0, held},
-		{"none", "lab0-fnial"}: {10, 0, held},
+		{"none", ""}:           {10, held, held},
+		{"none", "lab0-fnial"}: {10, held, held},
 		{"none", "lab0-final"}: {10, 0, 10},
 	} {
 		o := newOffice(t, "ada/greet.go", "lab0-final/greet.go")
@@ -198,11 +198,11 @@ func TestAnOlderReportKeepsItsFinalGrades(t *testing.T) {
 	o := newOffice(t, "ada/greet.go", "final/greet.go", "wizard/greet.go")
 	o.gradeClass(fmt.Sprintf(typedRoster, "", "", "none"), "2020-12-20")
 	file := filepath.Join(o.out, record.File)
-	older := strings.NewReplacer(`"schema": 3`, `"schema": 1`, `"none"`, `"a typo"`).Replace(trialtest.ReadText(t, file))
+	older := strings.NewReplacer(`"schema": 4`, `"schema": 1`, `"none"`, `"a typo"`).Replace(trialtest.ReadText(t, file))
 	require.NoError(t, os.WriteFile(file, []byte(older), 0o644))
 	o.deduct("ada")
 	require.Equal(t, []int{8, 10, 0}, o.finalColumn()[:3])
-	require.Contains(t, trialtest.ReadText(t, file), `"schema": 3`)
+	require.Contains(t, trialtest.ReadText(t, file), `"schema": 4`)
 
 	o.gradeClass(fmt.Sprintf(typedRoster, "", "", "a typo"), "2020-12-20")
 	require.Equal(t, []int{8, 10, held}, o.finalColumn()[:3])

@@ -87,6 +87,8 @@ const mostStubs = 4
 func (x *explanation) addMissingCode() {
 	for _, part := range x.affectedParts() {
 		switch stubs := slices.Clone(part.StubFunctions); {
+		case part.OnlyStubs:
+			x.Remarks = append(x.Remarks, fmt.Sprintf("The code for part %s was not submitted.", part.Name))
 		case len(stubs) > 0:
 			verb := agreeing(len(stubs), "is still a stub", "are still stubs")
 			if more := len(stubs) - mostStubs; more > 1 {

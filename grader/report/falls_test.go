@@ -99,18 +99,14 @@ func TestWhichFallsAreHeld(t *testing.T) {
 			c.submit(c.ada, 0)
 		}, false},
 		"a test that the staff added": {func(c *toyClass) {
-			c.facts.Setup = record.Setup{Runs: "20", Scoring: "other", Tests: []string{addedTest}}
+			c.facts.Setup = record.Setup{Scoring: "other", Tests: []string{addedTest}}
 			c.addTest()
 			c.fail(c.ada, addedTest)
 		}, false},
 		"a stricter test, while the staff drop an added one": {func(c *toyClass) {
-			c.facts.Setup = record.Setup{Runs: "20", Scoring: "other", Tests: []string{addedTest}}
+			c.facts.Setup = record.Setup{Scoring: "other", Tests: []string{addedTest}}
 			stricter(c)
 		}, true},
-		"more runs": {func(c *toyClass) {
-			c.facts.Setup.Runs = "50"
-			stricter(c)
-		}, false},
 		"a resubmission": {func(c *toyClass) {
 			c.facts.Files = "second"
 			c.ada.Commit = "4567def"
@@ -138,7 +134,7 @@ func TestAFallStaysHeldUntilItIsSettled(t *testing.T) {
 	c.requireHeld(fallen.reason)
 
 	c = c.gradeAgain(func(c *toyClass) {
-		c.facts.Setup.Runs = "50"
+		c.facts.Setup.Scoring = "other"
 		stricter(c)
 	})
 	require.False(t, c.isUploaded(), "a changed setting accepts nothing")
@@ -146,6 +142,41 @@ func TestAFallStaysHeldUntilItIsSettled(t *testing.T) {
 	require.False(t, c.isUploaded(), "nor does a decision about another test")
 	c.decide(decision.Override{Student: "ada", ID: "ada", Test: firstTest, Points: 1})
 	require.True(t, c.isUploaded(), "the staff have decided about the test itself")
+}
+
+func TestAnOverrideLiftsTheHoldOnlyWhileItStands(t *testing.T) {
+	for name, o := range map[string]decision.Override{
+		"a waiver":    {Everybody: true, Test: firstTest, Points: 4},
+		"some points": {Student: "ada", ID: "ada", Test: firstTest, Points: 1},
+		"no points":   {Student: "ada", ID: "ada", Test: firstTest},
+		"leaving out": {Everybody: true, LeftOut: true, Test: firstTest},
+	} {
+		t.Run(name, func(t *testing.T) {
+			c := uploadedClass(t).gradeAgain(stricter)
+			c.decide(o)
+			c = c.gradeAgain(stricter)
+			require.True(t, c.isUploaded())
+			c.decide()
+			require.False(t, c.isUploaded())
+		})
+	}
+}
+
+func TestUndoingAWaiverOfAnOldFailureIsNoFall(t *testing.T) {
+	c := uploadedClass(t)
+	c.decide(decision.Override{Everybody: true, Test: "TestGreets0B", Points: 2})
+	c.decide()
+	require.True(t, c.isUploaded())
+}
+
+// The points are the same as in the held grading, so they aren't among the changes.
+func TestALowerUploadNamesBothGrades(t *testing.T) {
+	c := uploadedClass(t).gradeAgain(stricter).gradeAgain(func(c *toyClass) {
+		c.facts.Files = "second"
+		c.ada.Commit = "4567def"
+		stricter(c)
+	})
+	require.Contains(t, c.News(), "ada: canvas.csv gives 4 instead of 8")
 }
 
 func TestARevertedTestOrAResubmissionEndsTheHold(t *testing.T) {

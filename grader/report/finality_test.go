@@ -50,7 +50,7 @@ func newToyClass(t *testing.T, out, roster string) *toyClass {
 	}
 	c.Submissions = make(map[string]record.Submission)
 	c.facts = record.Submission{Files: "first", Deadline: handin.Deadline{At: toyDeadline, From: "course.yaml"}}
-	c.facts.Setup = record.Setup{Runs: "20", Scoring: "default"}
+	c.facts.Setup = record.Setup{Scoring: "default"}
 	for _, name := range []string{"ada", "ben", "cleo"} {
 		g := toyGrade(c.Lab, name, map[string]marks.Failure{"TestGreets0B": violationOf("Greets")})
 		g.ID = name

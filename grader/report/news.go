@@ -17,8 +17,8 @@ import (
 // class page shows it. The record stores digests of these facts.
 
 // News returns the lines that a command prints after [Report.Class]: the changed points, what is new in the files for
-// upload, and a count of the rest. It also shows what the upload does for the results in about, even if their points
-// are the same.
+// upload, and a count of the rest. It also shows what the upload does for the results in about, and every grade that it
+// lowers, even if the points are the same as in the last command.
 func (r *Report) News(about ...*marks.Grade) []string {
 	lines := r.Changes()
 	named := make(map[string]bool) // the keys of the students who have a line
@@ -28,7 +28,7 @@ func (r *Report) News(about ...*marks.Grade) []string {
 	effects := r.uploadEffects()
 	for i, s := range r.newRecord.Students {
 		isAbout := func(g *marks.Grade) bool { return record.Key(g) == record.Key(r.results[i]) }
-		if !named[s.Key] && slices.ContainsFunc(about, isAbout) {
+		if !named[s.Key] && (slices.ContainsFunc(about, isAbout) || r.lowered[s.Key] > 0 && r.Withheld() == nil) {
 			named[s.Key] = true
 			lines = append(lines, fmt.Sprintf("%s: %s", say.Plain(s.Name), effects[s.Key]))
 		}
@@ -74,6 +74,12 @@ func (r *Report) Changes() (lines []string) {
 	var order []line
 	names := make(map[line][]string)
 	effects := r.uploadEffects()
+	holds := make(map[string]string) // by the student's key
+	for i, f := range r.finalities() {
+		if s := r.newRecord.Students[i]; f.isHeld() && s.Basis.Withheld > 0 {
+			holds[s.Key] = r.describe(f.next(), s.Identity())
+		}
+	}
 	for _, c := range changes {
 		l := line{submission: c.Key, text: c.String()}
 		if s := r.Record.ByKey(c.Key); s != nil && s.Submission != "" {
@@ -81,6 +87,8 @@ func (r *Report) Changes() (lines []string) {
 		}
 		if c.After == nil {
 			l.text += "; uploading won't change the grade"
+		} else if c.Before != nil && holds[c.Key] != "" {
+			l.text = fmt.Sprintf("%s, now held: %s", c.Before, holds[c.Key])
 		} else if effect := effects[c.Key]; effect != "" {
 			l.text += "; " + effect
 		}
@@ -136,6 +144,8 @@ func (r *Report) effectOf(u uploadRow) string {
 	switch {
 	case r.Withheld() != nil, u.cause == classNotFetched: // one message explains it for everyone
 		return "not uploaded yet"
+	case u.cause == noCause && r.lowered[u.studentKey] > u.today.grade:
+		return fmt.Sprintf("%s gives %s instead of %s", r.fileFor(p), grade, decimal(r.lowered[u.studentKey]))
 	case u.cause == noCause:
 		return fmt.Sprintf("%s gives %s", r.fileFor(p), grade)
 	case u.cause == unchanged:

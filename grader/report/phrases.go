@@ -3,6 +3,7 @@ package report
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 	"unicode"
 
@@ -74,6 +75,7 @@ func (l loss) label() string {
 // summary describes one student's loss in a few words, such as "MessageOrder violated in 1C".
 func (l loss) summary(g *marks.Grade) string {
 	p, rule := l.phrase()
+	hasFile := func(part marks.PartScore) bool { return slices.Contains(l.Parts, part.Name) && !part.OnlyStubs }
 	switch {
 	case l.kind == lostToRejection:
 		return rejectionOf(g.Refused())
@@ -81,6 +83,8 @@ func (l loss) summary(g *marks.Grade) string {
 		return "the code was rejected" + lintRules(g.Trouble.Lines)
 	case l.kind == lostToTrouble:
 		return g.Trouble.Text
+	case l.kind == lostToStubs && !slices.ContainsFunc(g.Parts, hasFile):
+		return "the code for " + series(l.Parts, "and") + " was not submitted"
 	case l.kind == lostToStubs && g.AllStubs:
 		return "submitted the stubs unchanged"
 	case l.kind == lostToStubs:

@@ -187,6 +187,7 @@ func (r *Report) stateOn(p *platform, i int, shown gradebookEntry) onPlatform {
 // recordUploads adds today's rows to the uploads of the report, with what the roster shows, and stores them.
 func (r *Report) recordUploads() error {
 	r.Uploads.all.Earlier = r.Uploads.lastWritten()
+	r.lowered = make(map[string]float64)
 	for _, p := range r.platforms() {
 		if err := r.observe(p); err != nil {
 			return err
@@ -198,6 +199,9 @@ func (r *Report) recordUploads() error {
 			row := u.today.row()
 			if u.cause == noCause {
 				row.At = time.Now()
+				if was := u.before.lastRow(); was.Grade > row.Grade {
+					r.lowered[u.studentKey] = was.Grade
+				}
 			}
 			h := r.Uploads.of(u.historyKey, u.student)
 			h.add(row)

@@ -51,7 +51,7 @@ func (r *Report) assignResults(grades []*marks.Grade) (err error) {
 	r.carryConfirmations()
 	r.findStrayOverrides()
 	r.newRecord.TrackWork(r.Record, r.Lab, r.results)
-	r.newRecord.TrackFalls(r.Record, r.Lab, r.results, !r.Opened)
+	r.newRecord.TrackFalls(r.Record, r.Lab, r.results)
 	r.missedDeadline = r.newRecord.MissedDeadline(r.Lab.Late, r.results)
 	for _, o := range r.overrides {
 		if r.IsOrphan(o) {

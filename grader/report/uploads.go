@@ -127,10 +127,18 @@ func (u *Uploads) of(key string, student people.Person) *history {
 // lastWritten returns when a row was last written.
 func (u *Uploads) lastWritten() (last time.Time) {
 	for _, h := range u.all.Histories {
-		for _, row := range h.Rows {
-			if row.At.After(last) {
-				last = row.At
-			}
+		if at := h.lastRow().At; at.After(last) {
+			last = at
+		}
+	}
+	return last
+}
+
+// lastRow returns the row that was written last, or the zero value.
+func (h *history) lastRow() (last sentRow) {
+	for _, row := range h.Rows {
+		if !row.At.Before(last.At) {
+			last = row
 		}
 	}
 	return last

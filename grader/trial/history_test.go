@@ -41,5 +41,5 @@ func TestLateWorkOnTheGradedBranchIsNotMisplaced(t *testing.T) {
 	h := handin.At(w.Dir)
 	h.Revision.Name = w.Commit(1, map[string]string{"lab0-toy/greet.go": string(stubs["greet.go"])})
 	w.Commit(20, map[string]string{"lab0-toy/greet.go": "package toy // mine\n"})
-	require.Empty(t, course.Date(h, &course.Labs[0]).Warnings)
+	require.Equal(t, []string{"counter.go was not submitted"}, course.Date(h, &course.Labs[0]).Warnings)
 }

@@ -33,7 +33,7 @@ func TestFilesWithAnotherEnding(t *testing.T) {
 		".counter.go.icloud":     "still in iCloud",
 		"../counter.go":          "Move it",
 
-		// These get no warning.
+		// These aren't taken for the missing file.
 		"../reference/lab0-toy/counter.go": "",
 		"encounter.go.txt":                 "",
 		"counter.md":                       "",
@@ -62,7 +62,7 @@ func TestFilesWithAnotherEnding(t *testing.T) {
 					require.NoError(t, err)
 				}
 				if want == "" {
-					require.Empty(t, sub.Warnings, name)
+					require.Subset(t, []string{"counter.go was not submitted"}, sub.Warnings, name)
 					continue
 				}
 				require.Len(t, sub.Warnings, 1, name)

@@ -22,7 +22,7 @@ func TestWorkInAnotherPlace(t *testing.T) {
 	for name, text := range stubs {
 		files["lab0-toy/"+name] = string(text)
 	}
-	mine := map[string]string{"counter.go": "package toy // mine\n"}
+	mine := map[string]string{"counter.go": "package toy\nvar mine int\n"}
 
 	w := handintest.NewWork(t)
 	w.Commit(1, files)
@@ -47,7 +47,7 @@ func TestWorkInAnotherPlace(t *testing.T) {
 	dir := t.TempDir()
 	handintest.Write(t, dir, files)
 	handintest.Write(t, dir, mine)
-	handintest.Write(t, dir, map[string]string{"old/counter.go": "package toy // old\n"})
+	handintest.Write(t, dir, map[string]string{"old/counter.go": "package toy\nvar old int\n"})
 	warnings := read(dir)
 	require.Len(t, warnings, 1)
 	require.Contains(t, warnings[0], "at the top level (counter.go), in the folder old (counter.go)")

@@ -178,11 +178,13 @@ func (c Change) String() string {
 	text := ""
 	switch {
 	case c.Before == nil:
-		text = fmt.Sprintf("new in the report, with %s", c.After.withUnit())
+		text = fmt.Sprintf("new in the report, with %s", c.After)
 	case c.After == nil:
-		text = fmt.Sprintf("%s, now no longer in the report", c.Before.withUnit())
+		text = fmt.Sprintf("%s, now no longer in the report", c.Before)
+	case c.After.Withheld > 0:
+		text = fmt.Sprintf("%s, now held", c.Before)
 	default:
-		text = fmt.Sprintf("%s, now %s", c.Before.withUnit(), c.After)
+		text = fmt.Sprintf("%s, now %d", c.Before, c.After.Earned)
 	}
 	if c.Causes == nil {
 		return text + "; the cause is unknown"
@@ -195,10 +197,9 @@ func (c Change) String() string {
 }
 
 func (p *Points) String() string {
+	text := fmt.Sprintf("%d %s", p.Earned, say.Plural(p.Earned, "point"))
 	if p.Withheld > 0 {
-		return fmt.Sprintf("%d (%d withheld)", p.Earned, p.Withheld)
+		text += fmt.Sprintf(" and %d undecided", p.Withheld)
 	}
-	return fmt.Sprint(p.Earned)
+	return text
 }
-
-func (p *Points) withUnit() string { return p.String() + " " + say.Plural(p.Earned, "point") }

@@ -22,9 +22,6 @@ type Final struct {
 
 	// Missed holds the [shareOf] each test that didn't earn all its points. It is nil if the results are no longer known.
 	Missed map[string]int `json:"missed,omitzero"`
-
-	// HasFallen is true if a later grading gave the same files less. Changing a setting doesn't settle that.
-	HasFallen bool `json:"fallen,omitempty"`
 }
 
 // A Fall says that a student's files earn less than [Student.Final], and that the staff haven't accepted this.
@@ -32,8 +29,9 @@ type Fall struct {
 	Tests []string // the tests that lost points; nil if none did, or if they aren't known
 }
 
-// finalOf returns the description of one of the [Record.Results].
-func (r *Record) finalOf(g *marks.Grade) *Final {
+// finalOf returns the description of one of the [Record.Results]. was is the final grade that it replaces, or nil. An
+// override excuses a lost test only while it stands, so the result keeps what was says about such a test.
+func (r *Record) finalOf(g *marks.Grade, was *Final) *Final {
 	s := r.Submissions[Key(g)]
 	f := &Final{
 		Points:  g.Points,
@@ -44,12 +42,34 @@ func (r *Record) finalOf(g *marks.Grade) *Final {
 		Setup:   s.Setup,
 		Missed:  make(map[string]int),
 	}
+	hasSameFiles := was != nil && was.resultOfFiles(g, f.Files) == g
 	g.EachTest(func(t marks.TestScore) {
-		if share := shareOf(t); share < wholeShare {
+		share := shareOf(t)
+		if hasSameFiles && t.ByHand != nil && share < was.shareOf(t.Test) {
+			share = was.shareOf(t.Test)
+			if was.isAbove(g) {
+				f.Points, f.Max = was.Points, was.Max
+			}
+		}
+		if share < wholeShare {
 			f.Missed[t.Test] = share
 		}
 	})
 	return f
+}
+
+// shareOf returns the [shareOf] a test in the final grade.
+func (f *Final) shareOf(test string) int {
+	if share, wasMissed := f.Missed[test]; wasMissed {
+		return share
+	}
+	return wholeShare
+}
+
+// isAbove reports whether a result is lower than the final grade. Platforms and the course grade convert the points, so a
+// higher maximum can lower a grade too.
+func (f *Final) isAbove(g *marks.Grade) bool {
+	return g.Points < f.Points || f.Max > 0 && g.Points*f.Max < f.Points*g.Max
 }
 
 // contents returns the value for [Final.Files]. A refused upload has no graded files, but a later one still differs.
@@ -70,27 +90,16 @@ func shareOf(t marks.TestScore) int {
 }
 
 // TrackFalls sets [Student.Final] from an earlier record, which may be nil, and then [Student.Fall]. today holds the
-// [Record.Results], with all decisions applied. Unless isGrading is true, no tests were run for the class, so only
-// known falls count.
-func (r *Record) TrackFalls(earlier *Record, lab *marks.Lab, today []*marks.Grade, isGrading bool) {
+// [Record.Results], with all decisions applied.
+func (r *Record) TrackFalls(earlier *Record, lab *marks.Lab, today []*marks.Grade) {
 	if earlier == nil {
 		return
 	}
 	r.carryFinals(earlier)
 	for i, s := range r.Students {
-		g := today[i]
 		s.Fall = nil
-		if s.Final != nil && decision.Submitted(g) && (isGrading || s.Final.HasFallen) {
-			s.Fall = r.fallFrom(s.Final, lab, g)
-		}
-		switch {
-		case s.Fall == nil:
-		case earlier.AcceptsFalls && g.Withheld == 0 && !isUnfinished(g, lab):
-			s.Final = r.finalOf(g)
-			s.Fall = nil
-		default:
-			s.Final = new(*s.Final)
-			s.Final.HasFallen = true
+		if s.Final != nil && decision.Submitted(today[i]) {
+			s.Fall = r.fallFrom(s.Final, lab, today[i])
 		}
 	}
 }
@@ -117,30 +126,25 @@ func (r *Record) carryFinals(earlier *Record) {
 // fallFrom returns the fall from a final grade to today's result. It returns nil if the grade isn't lower, or if the
 // student or the staff have caused that.
 func (r *Record) fallFrom(was *Final, lab *marks.Lab, g *marks.Grade) *Fall {
-	// Platforms and the course grade convert the points, so a higher maximum can lower a grade too.
-	isLower := g.Points < was.Points || was.Max > 0 && g.Points*was.Max < was.Points*g.Max
 	now := r.Submissions[Key(g)]
 	same := was.resultOfFiles(g, now.contents())
-	if !isLower || same == nil || now.Setup.IsZero() {
+	if !was.isAbove(g) || same == nil || now.Setup.IsZero() {
 		return nil
 	}
 	before := was.Setup
 	if before.IsZero() { // the report had lost its options
 		before = now.Setup
 	}
-	if before.Runs != now.Setup.Runs && !was.HasFallen {
-		return nil
-	}
 
 	// New points or weights can't make a test fail. So they excuse only the tests that the staff have added themselves.
 	hasSameSettings := before.Scoring == now.Setup.Scoring
 	lost := was.lostTests(same, hasSameSettings && !isUnfinished(g, lab))
-	if !hasSameSettings && !was.HasFallen {
+	if !hasSameSettings {
 		lost = slices.DeleteFunc(lost, func(test string) bool {
 			return slices.Contains(before.Tests, test) != slices.Contains(now.Setup.Tests, test)
 		})
 	}
-	hasOtherTable := hasSameSettings && before.Runs == now.Setup.Runs && was.Scoring != r.BasisOf(g).Scoring
+	hasOtherTable := hasSameSettings && was.Scoring != r.BasisOf(g).Scoring
 	switch {
 	case len(lost) == 0 && !hasOtherTable:
 		return nil
@@ -170,12 +174,8 @@ func (f *Final) resultOfFiles(g *marks.Grade, files string) *marks.Grade {
 // out those that the staff have decided. If withSkipped is true, it includes those whose prerequisites have failed.
 func (f *Final) lostTests(g *marks.Grade, withSkipped bool) (tests []string) {
 	g.EachTest(func(t marks.TestScore) {
-		was, wasMissed := f.Missed[t.Test]
-		if !wasMissed {
-			was = wholeShare
-		}
 		hasLost := t.Verdict == marks.Fail || withSkipped && t.Verdict == marks.Skipped
-		if t.ByHand == nil && hasLost && shareOf(t) < was {
+		if t.ByHand == nil && hasLost && shareOf(t) < f.shareOf(t.Test) {
 			tests = append(tests, t.Test)
 		}
 	})
@@ -186,7 +186,7 @@ func (f *Final) lostTests(g *marks.Grade, withSkipped bool) (tests []string) {
 func (r *Record) KeepFinals(lab *marks.Lab, today []*marks.Grade) {
 	for i, s := range r.Students {
 		if g := today[i]; decision.Submitted(g) && !g.Provisional && !isUnfinished(g, lab) {
-			s.Final = r.finalOf(g)
+			s.Final = r.finalOf(g, s.Final)
 		}
 	}
 }
@@ -196,7 +196,7 @@ func (r *Record) KeepFinals(lab *marks.Lab, today []*marks.Grade) {
 func (r *Record) AcceptFall(g *marks.Grade) {
 	for _, s := range r.Students {
 		if s.Submission == Key(g) {
-			s.Final = r.finalOf(g)
+			s.Final = r.finalOf(g, s.Final)
 		}
 	}
 }

@@ -36,12 +36,12 @@ func (r *Record) RestoreFinals(setup Setup, grades []*marks.Grade, uploaded map[
 		switch {
 		case s.Final != nil:
 		case current != nil && !current.Provisional && current.Withheld == 0 && !s.Basis.IsPartial:
-			s.Final = r.finalOf(current)
+			s.Final = r.finalOf(current, nil)
 		case hasRow && row.Submission != "":
 			s.Final = &Final{Points: row.Points, Files: row.Files, Scoring: row.Scoring, Setup: setup}
 			if earlier != nil && resultsDigest(earlier) == row.Results {
 				s.Final.Max = earlier.Max
-				s.Final.Missed = r.finalOf(earlier).Missed
+				s.Final.Missed = r.finalOf(earlier, nil).Missed
 			}
 		}
 	}

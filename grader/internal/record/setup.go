@@ -8,26 +8,18 @@ import (
 	"distlabs/labrpc/course"
 )
 
-// A Setup identifies the flags and the settings with which the staff can change what files earn before the late penalty.
-// It doesn't depend on the tests or on labs.go, so an update leaves it the same.
+// A Setup identifies the points and weights that the staff have stated in course.yaml. It doesn't depend on the tests or
+// on the points in labs.go, so an update leaves it the same.
 //
-// Its digests are compared with those of earlier versions, so a new setting must add nothing while it has its default.
+// Its digest is compared with those of earlier versions, so a new setting must add nothing while it has its default.
 type Setup struct {
-	Runs    string   `json:"runs"`            // a digest of what decides each test's result
 	Scoring string   `json:"scoring"`         // a digest of the stated points and weights
-	Tests   []string `json:"tests,omitempty"` // the tests that course.yaml adds, drops or weighs
+	Tests   []string `json:"tests,omitempty"` // the tests that course.yaml adds or drops
 }
 
-// SetupOf returns the setup of a grading. lab holds only the graded parts, and stated may be nil.
-func SetupOf(lab *marks.Lab, plan marks.Plan, isAllRace bool, stated *settings.Course) (s Setup) {
-	runs := []any{plan.Runs, plan.Salt, isAllRace}
-	for _, p := range settings.Policies {
-		if p.IsStated(stated, lab.Dir) {
-			runs = append(runs, p.Key, p.Value(lab))
-		}
-	}
-	s.Runs = digest(runs...)
-
+// SetupOf returns the setup of a grading. lab holds only the graded parts, and table holds the labs as labs.go has them.
+// stated may be nil.
+func SetupOf(lab *marks.Lab, table []marks.Lab, stated *settings.Course) (s Setup) {
 	var scoring []any
 	if own := stated.Lab(lab.Dir); own != nil {
 		isGraded := func(name string) bool {
@@ -41,7 +33,9 @@ func SetupOf(lab *marks.Lab, plan marks.Plan, isAllRace bool, stated *settings.C
 		for _, test := range own.Tests {
 			if isGraded(course.PartOf(lab.Dir, test.Name)) {
 				scoring = append(scoring, test.Name, test.Weight)
-				s.Tests = append(s.Tests, test.Name)
+				if test.Weight == 0 || !hasTest(table, test.Name) {
+					s.Tests = append(s.Tests, test.Name)
+				}
 			}
 		}
 	}
@@ -49,5 +43,12 @@ func SetupOf(lab *marks.Lab, plan marks.Plan, isAllRace bool, stated *settings.C
 	return s
 }
 
+func hasTest(table []marks.Lab, name string) bool {
+	return slices.ContainsFunc(table, func(lab marks.Lab) bool {
+		_, err := lab.Test(name)
+		return err == nil
+	})
+}
+
 // IsZero reports whether the setup is unknown.
-func (s Setup) IsZero() bool { return s.Runs == "" }
+func (s Setup) IsZero() bool { return s.Scoring == "" }
