@@ -113,6 +113,7 @@ func unpackAll(parts []part, labs []string) (*Tree, error) {
 	}
 	var all []part
 	var unread error
+	inMemory := int64(0) // the trees keep the archives that aren't on disk
 	for _, p := range parts {
 		all = append(all, p)
 		archives := p.tree.packed
@@ -128,6 +129,12 @@ func unpackAll(parts []part, labs []string) (*Tree, error) {
 				p.tree.leave(archive.name, k.refusal().Error())
 				p.tree.packed = append(p.tree.packed, packed{name: archive.name, file: archive.file})
 				continue
+			}
+			if archive.disk == "" {
+				inMemory += min(archive.size, maxArchive)
+			}
+			if inMemory > maxUnpacked {
+				return nil, refusalf("the archives in it are larger than %d MB together", maxUnpacked>>20)
 			}
 			inner, err := archive.list(labs, p.tree.depth)
 			if errors.Is(err, errEmptyFile) {

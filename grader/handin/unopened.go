@@ -64,6 +64,7 @@ func (h HandIn) FindUnopened(tree *Tree, commit *Commit, err error, stubs map[st
 	if found == nil {
 		return Unopened{}
 	}
+	const most = 5 // reasons
 	u := Unopened{IfRejected: true}
 	var reasons, names, misplaced, paths, rivalSums []string
 	for _, work := range found {
@@ -72,15 +73,15 @@ func (h HandIn) FindUnopened(tree *Tree, commit *Commit, err error, stubs map[st
 		if work.isMisplaced {
 			misplaced = append(misplaced, work.file.name)
 		}
-		reasons = append(reasons, work.why)
+		if len(reasons) < most && !slices.Contains(reasons, work.why) {
+			reasons = append(reasons, work.why)
+		}
 		paths = append(paths, work.file.outermost().name)
 		if slices.Contains(h.rivals, work.file.name) {
 			rivalSums = append(rivalSums, checksumsAt(work.file.name)...)
 		}
 	}
-	const most = 5
-	reasons = compact(reasons...)
-	u.Why = strings.Join(reasons[:min(len(reasons), most)], "; ")
+	u.Why = strings.Join(reasons, "; ")
 	u.names, u.misplaced = strings.Join(names, "\n"), strings.Join(misplaced, "\n")
 	if isCommit && rivalSums == nil {
 		u.Upload = tree.digestOf(paths)
@@ -88,6 +89,14 @@ func (h HandIn) FindUnopened(tree *Tree, commit *Commit, err error, stubs map[st
 		u.Upload = digestOfSums(append(h.checksums(), rivalSums...))
 	}
 	return u
+}
+
+// archivesAround returns how deeply a file is nested.
+func (f *file) archivesAround() (n int) {
+	for ; f.tree.in != nil; f = f.tree.in {
+		n++
+	}
+	return n
 }
 
 // outermost returns the outermost archive around a file, or else the file itself.
@@ -114,7 +123,7 @@ func (t *Tree) possibleWork(labs []string) (paths []string) {
 // digestOf returns a hash of some files in a clone or a commit.
 func (t *Tree) digestOf(paths []string) string {
 	var sums []string
-	for _, name := range compact(paths...) {
+	for _, name := range slices.Compact(slices.Sorted(slices.Values(paths))) {
 		if id, isCommitted := t.blobIDs[name]; isCommitted {
 			sums = append(sums, id)
 		} else {

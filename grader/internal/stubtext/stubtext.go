@@ -5,6 +5,9 @@
 package stubtext
 
 import (
+	"crypto/sha256"
+	"encoding/binary"
+	"fmt"
 	"go/scanner"
 	"go/token"
 )
@@ -18,6 +21,19 @@ func Untouched(file, stub []byte) bool {
 		if a != b || a.kind == token.EOF {
 			return a == b
 		}
+	}
+}
+
+// Fingerprint returns a hash that is the same for two files exactly if [Untouched] is true for them.
+func Fingerprint(file []byte) string {
+	var tokens []byte
+	for next := tokensOf(file); ; {
+		l := next()
+		if l.kind == token.EOF {
+			return fmt.Sprint(sha256.Sum256(tokens))
+		}
+		tokens = binary.AppendUvarint(append(tokens, byte(l.kind)), uint64(len(l.text)))
+		tokens = append(tokens, l.text...)
 	}
 }
 

@@ -24,5 +24,6 @@ func TestUntouched(t *testing.T) {
 	} {
 		file := strings.ReplaceAll(stub, tc.old, tc.new)
 		require.Equal(t, tc.want, Untouched([]byte(file), []byte(stub)), tc.name)
+		require.Equal(t, tc.want, Fingerprint([]byte(file)) == Fingerprint([]byte(stub)), tc.name)
 	}
 }
