@@ -274,3 +274,32 @@ func TestFallsWaitForTheQuestionAboutGroups(t *testing.T) {
 	c.confirm("")
 	require.True(t, c.isUploaded())
 }
+
+// An update can change which of two versions is graded. Ada's new result has full points, but the old one had a bonus.
+func TestAnotherVersionDoesNotLoseABonusUnasked(t *testing.T) {
+	withBonus := func(c *toyClass, points int) {
+		c.ada.Parts[1].Bonus = true
+		c.ada.Parts[1].Tests[0].Points = points
+		c.submit(c.ada, 0)
+	}
+	c := newToyClass(t, t.TempDir(), canvasBook)
+	withBonus(c, 2)
+	c.write()
+	c = c.gradeAgain(func(c *toyClass) {
+		c.facts.Files, c.ada.Commit = "second", "4567def"
+		c.facts.Unopened = handin.Unopened{Why: "greet (1).go wasn't graded", Upload: "both"}
+		withBonus(c, 1)
+	})
+	require.True(t, c.ada.Complete())
+	c.requireHeld(unopened.reason)
+}
+
+func TestAnAcceptedTimeLeavesTheClassPage(t *testing.T) {
+	c := uploadedClass(t).gradeAgain(func(c *toyClass) {
+		c.facts.RejectedTime = "now Monday, but these files were submitted on Sunday"
+		c.ada.Doubts = []string{c.facts.RejectedTime}
+	})
+	c.requireHeld(newTime.reason)
+	c.confirm("ada")
+	require.NotContains(t, readFile(t, c.Out, "index.html"), `id="decisions"`)
+}

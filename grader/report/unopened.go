@@ -21,7 +21,7 @@ import (
 // aboutUnopened returns a question if work that wasn't graded may earn more.
 func (f gradeFacts) aboutUnopened() questions {
 	work := f.today.submission.Unopened
-	if f.recorded.WasFinal || !couldGainFrom(f.grade, work) {
+	if f.recorded.WasFinal || !couldGainFrom(f.grade, work) && !f.mayHaveLostBonusTo(work) {
 		return nil
 	}
 	c, files := unopened, misplacedFiles(f.grade, f.today.submission.Misplaced)
@@ -31,6 +31,14 @@ func (f gradeFacts) aboutUnopened() questions {
 	q := f.askAboutFiles(c, "unopened "+work.Upload, work.Why)
 	q.files = files
 	return questions{q}
+}
+
+// mayHaveLostBonusTo reports whether other files earned more in a final grade, and may be among the unread work. Full
+// points ignore the bonus parts, so they don't rule that out.
+func (f gradeFacts) mayHaveLostBonusTo(work handin.Unopened) bool {
+	was, g := f.recorded.Final, f.grade
+	hasOtherFiles := was != nil && was.Files != f.today.submission.Files && g.Corrected == nil
+	return hasOtherFiles && was.Points > g.Points && g.DecidedByHand() == 0 && work.Why != "" && !work.IfRejected
 }
 
 // couldGainFrom reports whether a result lacks points, and has unopened work that the staff haven't dealt with. A
