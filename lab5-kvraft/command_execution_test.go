@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"testing"
+	"time"
 
 	"distlabs/lab5-kvraft/kvapi"
 	"distlabs/lab5-kvraft/kvtest"
@@ -101,32 +102,35 @@ func TestResults5A(t *testing.T) {
 
 // A leader is deposed while 260 clients are waiting, and must reply to all of them. The next leader then commits
 // their commands together. Both servers must execute them in log order and still remember the first client
-// afterwards.
+// afterwards. In the second run, there is only one client, but it waits so long that its handler may have given up.
 func TestCommandsAreExecutedInOrder5A(t *testing.T) {
-	const entries = 260
-	onLogs(t, 2, func(s *stage) {
-		s.Tolerate = kvtest.AnySlip
-		s.Log(0).Lead(1)
-		want := ""
-		var clients []*kvtest.Client
-		var waiting []*kvtest.Asked
-		for i := range entries {
-			value := fmt.Sprintf("%d ", i)
-			clients = append(clients, s.Client())
-			waiting = append(waiting, clients[i].Propose(0, 1, kvtest.Append("x", value)))
-			want += value
-		}
-		s.Log(1).Follow(s.Log(0))
-		s.Log(1).Lead(2)
-		s.Log(0).Follow(s.Log(1))
-		s.ExpectSentAway(kvtest.AnswersAfterExecution, waiting...)
-		s.Log(1).Commit()
-		s.Log(0).Follow(s.Log(1))
-		for p := range s.Servers() {
-			s.ExpectHeld(kvtest.ExecutesInOrder, p, "x", kvapi.Value{Value: want, Version: entries})
-		}
-		again := clients[0].Again(1, 1, kvtest.Append("x", "0 "))
-		s.ExpectHeld(kvtest.ExactlyOnce, 1, "x", kvapi.Value{Value: want, Version: entries})
-		s.ExpectResult(kvtest.OldResponse, again, kvapi.Result{OK: true, Version: 1})
-	})
+	onLogs(t, 2, func(s *stage) { expectNextLeaderExecutes(s, 260, 0) })
+	onLogs(t, 2, func(s *stage) { expectNextLeaderExecutes(s, 1, 26*time.Second) })
+}
+
+// expectNextLeaderExecutes fills a leader's log with appends, waits, and then lets the next leader commit them.
+func expectNextLeaderExecutes(s *stage, entries int64, wait time.Duration) {
+	s.Tolerate = kvtest.AnySlip
+	s.Log(0).Lead(1)
+	want := ""
+	var commands []kvapi.Command
+	for i := range entries {
+		value := fmt.Sprintf("v%d ", i)
+		commands = append(commands, kvtest.Append("x", value))
+		want += value
+	}
+	clients, waiting := proposeInOrder(s, commands)
+	s.Sleep(wait)
+	s.Log(1).Follow(s.Log(0))
+	s.Log(1).Lead(2)
+	s.Log(0).Follow(s.Log(1))
+	s.ExpectSentAway(kvtest.AnswersAfterExecution, waiting...)
+	s.Log(1).Commit()
+	s.Log(0).Follow(s.Log(1))
+	for p := range s.Servers() {
+		s.ExpectHeld(kvtest.ExecutesInOrder, p, "x", kvapi.Value{Value: want, Version: entries})
+	}
+	again := clients[0].Again(1, 1, commands[0])
+	s.ExpectHeld(kvtest.ExactlyOnce, 1, "x", kvapi.Value{Value: want, Version: entries})
+	s.ExpectResult(kvtest.OldResponse, again, kvapi.Result{OK: true, Version: 1})
 }
