@@ -139,8 +139,10 @@ func pageScript() string {
 	return all.String()
 }
 
+// sum returns the hash of a script or a style sheet. Browsers change all line ends to LF before they hash it, and the
+// embedded files have CRLF in some clones on Windows.
 func sum(s string) string {
-	h := sha256.Sum256([]byte(s))
+	h := sha256.Sum256([]byte(strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(s)))
 	return "sha256-" + base64.StdEncoding.EncodeToString(h[:])
 }
 

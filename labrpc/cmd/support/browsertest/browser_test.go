@@ -59,6 +59,25 @@ func TestUntilWaitsForAnElement(t *testing.T) {
 	p.Until(`document.querySelector("h1").textContent === "Late"`)
 }
 
+func TestBlockedScriptsAndStylesAreNoticed(t *testing.T) {
+	const policy = `<meta http-equiv="Content-Security-Policy" content="default-src 'none'">`
+	b := Open(t)
+	for page, isBlocked := range map[string]bool{
+		policy + "<script>let a</script>":            true,
+		policy + "<style>p { color: red }</style>":   true,
+		`<script src="missing.js"></script>`:         true,
+		`<link rel="stylesheet" href="missing.css">`: true,
+		`<img src="missing.png">`:                    false,
+		"<script>console.error('a')</script>":        false,
+	} {
+		file := filepath.Join(t.TempDir(), "page.html")
+		require.NoError(t, os.WriteFile(file, []byte("<!DOCTYPE html>"+page), 0o666))
+		p := b.Open(t, FileURL(file, ""), 300, 300)
+		require.Equal(t, isBlocked, len(p.blocked) > 0, page)
+		p.blocked = nil // otherwise this test would fail
+	}
+}
+
 func TestAuditorFindsPaleText(t *testing.T) {
 	auditor := NewAuditor(t)
 	const page = `data:text/html,<html lang="en"><title>A page</title><p style="color: %s">A text</p>`
