@@ -40,6 +40,7 @@ import (
 	"distlabs/labrpc/cluster"
 	"distlabs/labrpc/cluster/control"
 	"distlabs/labrpc/cmd/support/computer"
+	"distlabs/labrpc/internal/browser"
 )
 
 func main() {
@@ -239,7 +240,7 @@ func (o settings) start(ctx context.Context, out io.Writer) error {
 	if o.chaos > 0 {
 		return s.client(ctx, out, "chaos", "-for", o.chaos.String(), "-seed", strconv.FormatUint(o.seed, 10))
 	}
-	s.introduce(handler.Address(l))
+	s.introduce(browser.Directions(handler.Address(l), l.Addr()))
 	if s.options.Groups > 0 {
 		distributed := make(chan struct{})
 		go func() {
@@ -260,7 +261,7 @@ func (o settings) start(ctx context.Context, out io.Writer) error {
 }
 
 // introduce prints where the nodes and the page are, and what one can do with them.
-func (s *starter) introduce(page string) {
+func (s *starter) introduce(directions string) {
 	nodes := s.Status().Nodes
 	for _, n := range nodes {
 		if n.Here && len(nodes) <= manyNodes {
@@ -273,7 +274,7 @@ func (s *starter) introduce(page string) {
 	} else if len(nodes) > manyNodes {
 		s.say("%d nodes are running.", len(nodes))
 	}
-	s.say("\nOpen this page in a browser:  %s\n\nIn another terminal:", page)
+	s.say("\n%s\n\nIn another terminal:", directions)
 	line := func(shown bool, command, effect string) {
 		if shown {
 			s.say("    %s %-24s %s", s.self, command, effect)

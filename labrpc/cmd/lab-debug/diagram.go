@@ -4,7 +4,6 @@ import (
 	"context"
 	"crypto/rand"
 	"fmt"
-	"net"
 	"net/http"
 	"os"
 
@@ -22,13 +21,7 @@ func serveDiagram(ctx context.Context, path string, port int) error {
 		return fmt.Errorf("read the diagram: %w", err)
 	}
 	s := newDiagramServer(rand.Text(), page)
-	return serve(ctx, s, port, func(l net.Listener) {
-		fmt.Printf(`Open this page in a browser:  %s
-Over SSH or in a container, you need port forwarding. VS Code sets it up when
-you click the address. With plain SSH, run this on your own computer first:
-    ssh -N -L %d:%s USER@HOST
-`, s.Address(l), l.Addr().(*net.TCPAddr).Port, l.Addr())
-	})
+	return serve(ctx, s, port, s.Address)
 }
 
 // newDiagramServer returns a server with one page. The page needs the key, because it contains the student's code.

@@ -3,17 +3,17 @@ package main
 import (
 	"context"
 	"fmt"
-	"os"
 	"os/exec"
 	"runtime"
 
 	"distlabs/labrpc/course"
+	"distlabs/labrpc/internal/browser"
 )
 
 // openPage opens a file in the student's browser. If that isn't possible, it serves the file until it is interrupted,
 // but only at a terminal, because a script would wait forever.
 func (s session) openPage(ctx context.Context, path string) (err error) {
-	if hasDisplay(runtime.GOOS, os.Getenv) {
+	if browser.HasDisplay() {
 		if err = startBrowser(ctx, path); err == nil || ctx.Err() != nil {
 			return nil
 		}
@@ -22,16 +22,6 @@ func (s session) openPage(ctx context.Context, path string) (err error) {
 		return err
 	}
 	return s.servePage(ctx, path)
-}
-
-// hasDisplay reports whether the student would see a browser that this process starts.
-func hasDisplay(system string, getenv func(string) string) bool {
-	if system == "darwin" || system == "windows" {
-		return getenv("SSH_CONNECTION") == ""
-	}
-	// WSL and VS Code's containers often set DISPLAY, but the browser is outside and can't read their files.
-	isGuest := getenv("WSL_DISTRO_NAME") != "" || getenv("REMOTE_CONTAINERS") != ""
-	return !isGuest && (getenv("DISPLAY") != "" || getenv("WAYLAND_DISPLAY") != "")
 }
 
 func startBrowser(ctx context.Context, path string) error {

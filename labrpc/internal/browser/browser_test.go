@@ -1,6 +1,7 @@
-package main
+package browser
 
 import (
+	"net"
 	"slices"
 	"strings"
 	"testing"
@@ -29,4 +30,17 @@ func TestHasDisplay(t *testing.T) {
 		}
 		require.Equal(t, want, hasDisplay(words[0], getenv), setup)
 	}
+}
+
+func TestOnlyRemoteStudentsAreToldToForwardThePort(t *testing.T) {
+	const url = "http://127.0.0.1:4711/?key=k"
+	server := &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1), Port: 4711}
+	for _, name := range []string{"SSH_CONNECTION", "WSL_DISTRO_NAME", "REMOTE_CONTAINERS"} {
+		t.Setenv(name, "")
+	}
+	t.Setenv("DISPLAY", ":0")
+	require.Equal(t, "Open this page in a browser:  "+url, Directions(url, server))
+	t.Setenv("SSH_CONNECTION", "set")
+	require.Contains(t, Directions(url, server), url+"\n")
+	require.Contains(t, Directions(url, server), "ssh -N -L 4711:127.0.0.1:4711 ")
 }
