@@ -135,10 +135,10 @@ func (l lab) flags() (flags string) {
 		flags += " -without " + quote(l.without)
 	}
 	if l.overlay != "" {
-		flags += " -overlay " + quote(l.overlay)
+		flags += " -overlay " + quotePath(l.overlay)
 	}
 	if l.course != "" {
-		flags += " -course " + quote(l.course)
+		flags += " -course " + quotePath(l.course)
 	}
 	return flags
 }

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"path/filepath"
 	"regexp"
 	"runtime"
 	"strings"
@@ -8,6 +9,9 @@ import (
 
 // quote returns an argument as one word of a command.
 func quote(arg string) string { return quoteFor(runtime.GOOS, arg) }
+
+// quotePath is like [quote] for a path. It uses slashes even on Windows, because Git Bash removes backslashes.
+func quotePath(path string) string { return quote(filepath.ToSlash(path)) }
 
 // beforeQuote matches backslashes that a program on Windows would read as half as many.
 var beforeQuote = regexp.MustCompile(`(\\*)("|$)`)

@@ -41,7 +41,7 @@ func (l lab) forSubmission(s session) string {
 	}
 	read := "grader overlay -lab " + l.name
 	if l.course != "" {
-		read += " -course " + quote(l.course)
+		read += " -course " + quotePath(l.course)
 	}
 	return strings.Join(words, " ") + ` -overlay "$(` + read + ` .)"`
 }

@@ -213,7 +213,7 @@ func (c *explainer) runCommand(a *why.Answer) (label, command string) {
 		race = " -race"
 	}
 	if a.Short() {
-		schedule := c.rel(filepath.Join(c.folder(a), scheduleFile))
+		schedule := quotePath(c.rel(filepath.Join(c.folder(a), scheduleFile)))
 		return "step by step:", fmt.Sprintf("%s debug %s %s%s", c.lab.self, c.lab.name, schedule, flags)
 	}
 	if a.Failure == nil {
