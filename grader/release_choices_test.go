@@ -70,6 +70,7 @@ func checkChoices(t *testing.T, source *release.Course, files []string) {
 			if editorial.Requested() { // an instructor's text need not suit every choice
 				c.checkMentions(t, source.Labs)
 				c.checkCommands(t)
+				c.checkLabReadmes(t)
 				c.checkExtras(t)
 			}
 		})
@@ -225,6 +226,32 @@ func (c *releasedChoice) checkLinks(t *testing.T) {
 			}
 		}
 	}
+}
+
+var (
+	partRow    = regexp.MustCompile(`(?m)^\| (\d+[A-Z]) \|.*`)
+	openedStub = regexp.MustCompile(`\]\(([\w./-]+\.go)\) \(([^)]+)\)`) // with its parts
+	linkToCode = regexp.MustCompile(`\]\(([\w./-]+\.go)\)`)
+)
+
+// checkLabReadmes checks that the labs' READMEs list the same files for each part as "Files to open" does.
+func (c *releasedChoice) checkLabReadmes(t *testing.T) {
+	var want, got []string
+	_, table, _ := strings.Cut(string(c.Files["README.md"]), "## Files to open")
+	for _, m := range openedStub.FindAllStringSubmatch(table, -1) {
+		for part := range strings.SplitSeq(m[2], ", ") {
+			want = append(want, part+" "+m[1])
+		}
+	}
+	for _, lab := range c.Labs() {
+		for _, row := range partRow.FindAllStringSubmatch(string(c.Files[lab.Dir+"/README.md"]), -1) {
+			for _, link := range linkToCode.FindAllStringSubmatch(row[0], -1) {
+				got = append(got, row[1]+" "+path.Join(lab.Dir, link[1]))
+			}
+		}
+	}
+	assert.NotEmpty(t, want)
+	assert.ElementsMatch(t, want, got, "the files to edit in lab*/README.md")
 }
 
 var (

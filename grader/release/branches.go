@@ -30,7 +30,8 @@ func (c *Course) Next(ctx context.Context, g *Repository, branch string, o Optio
 
 // Grow commits a release to the branch that students merge. The release replaces the course's
 // files. A student's file is added if the branch does not contain it yet. After that it is
-// never changed or removed, so that a merge does not touch the student's work.
+// never changed or removed, so that a merge does not touch the student's work. A lab's README is
+// treated in the same way, but is added only together with its lab.
 func (r *Release) Grow(ctx context.Context, g *Repository, branch string, from Commit) (Grown, error) {
 	old, had, err := r.before(ctx, g, branch)
 	if err != nil {
@@ -38,8 +39,13 @@ func (r *Release) Grow(ctx context.Context, g *Repository, branch string, from C
 	}
 	var kept []string
 	changes := maps.Clone(r.Files)
+	for _, lab := range r.labs {
+		if len(had.Below(lab.Dir)) > 0 {
+			delete(changes, labReadme(lab))
+		}
+	}
 	for name, text := range had {
-		students := slices.ContainsFunc(r.course.Labs, func(l Lab) bool { return owned(l, name) })
+		students := slices.ContainsFunc(r.course.Labs, func(l Lab) bool { return owned(l, name) || name == labReadme(l) })
 		switch file, released := changes[name]; {
 		case released && bytes.Equal(file, text):
 			delete(changes, name)

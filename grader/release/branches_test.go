@@ -318,3 +318,27 @@ func TestMessageOfAReleaseSaysWhatIsNew(t *testing.T) {
 	require.Equal(t, "Changed: the test framework", c.grow(Options{Reference: one}).News)
 	require.Empty(t, c.grow(Options{Reference: one}).News)
 }
+
+// Students may keep a report in a lab's README, so a release adds that file only with its lab, and never changes it.
+func TestALabsReadmeComesOnlyWithItsLab(t *testing.T) {
+	c := newCheckout(t)
+	version := c.Version()
+	delete(c.Tree, "lab1-toy/README.md")
+	require.Equal(t, version, c.Version())
+	c.growNext(Options{Labs: []string{"lab1-toy"}})
+
+	c.Tree["lab1-toy/README.md"] = []byte("Too late.\n")
+	require.Equal(t, "New: lab2-shop", c.growNext(Options{}).News)
+	_, added := c.at("student", "lab1-toy/README.md")
+	require.False(t, added)
+	text, _ := c.at("student", "lab2-shop/README.md")
+	require.Equal(t, "Edit [shop.go](shop.go).\n", text)
+
+	c.Tree["lab2-shop/README.md"] = []byte("Better.\n")
+	require.False(t, c.growNext(Options{}).New)
+	delete(c.Tree, "lab2-shop/README.md")
+	require.False(t, c.growNext(Options{}).New)
+
+	c.Labs[0].Given = append(c.Labs[0].Given, "README.md")
+	require.Equal(t, "New: lab1-toy/README.md", c.growNext(Options{}).News, "a given file is the course's")
+}

@@ -37,7 +37,7 @@ func (r *Release) news(had, changes Tree) string {
 	for _, name := range changes.paths() {
 		old, before := had[name]
 		switch {
-		case slices.Contains([]string{"README.md", versionFile, ".gitignore", ".ignore", workspaceFile}, name):
+		case slices.Contains([]string{"README.md", versionFile, ".gitattributes", ".gitignore", ".ignore", workspaceFile}, name):
 		case before && bytes.Equal(old, changes[name]):
 		case isDerived(name): // it changes with other files
 		case correctedStub(name) != "":

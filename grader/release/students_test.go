@@ -72,16 +72,20 @@ const gitconfig = `
 	auto = false
 `
 
+func useGitconfig(t *testing.T) {
+	config := filepath.Join(t.TempDir(), "gitconfig")
+	require.NoError(t, os.WriteFile(config, []byte(gitconfig), 0o644))
+	t.Setenv("GIT_CONFIG_GLOBAL", config)
+	t.Setenv("GIT_CONFIG_NOSYSTEM", "1")
+}
+
 // Students merge later releases with one command and keep their work, with every beginning.
 func TestStudentsUpdate(t *testing.T) {
 	if testing.Short() {
 		t.Skip("runs git hundreds of times")
 	}
 	c := newCheckout(t)
-	config := filepath.Join(t.TempDir(), "gitconfig")
-	require.NoError(t, os.WriteFile(config, []byte(gitconfig), 0o644))
-	t.Setenv("GIT_CONFIG_GLOBAL", config)
-	t.Setenv("GIT_CONFIG_NOSYSTEM", "1")
+	useGitconfig(t)
 
 	c.grow(Options{Labs: []string{"lab1-toy"}, Parts: []string{"1A"}}) // the students begin with the second
 	first := released(t, c.Course, Options{Labs: []string{"lab1-toy"}})
@@ -152,6 +156,7 @@ func TestStudentsUpdate(t *testing.T) {
 		require.Equal(t, count, s.read("lab1-toy/toy.go"), name)
 		s.write("lab2-shop/shop.go", sell) // from a newer archive
 		s.write("lab2-shop/own_test.go", tests)
+		s.write("lab2-shop/README.md", "My report.\n")
 		s.commit()
 
 		require.Contains(t, s.update(urls[name]),
@@ -161,6 +166,7 @@ func TestStudentsUpdate(t *testing.T) {
 		require.Contains(t, s.read("lab1-toy/toytest/rules.go"), "better rules", name)
 		require.Equal(t, sell, s.read("lab2-shop/shop.go"), name)
 		require.Equal(t, tests, s.read("lab2-shop/own_test.go"), name)
+		require.Equal(t, "My report.\n", s.read("lab2-shop/README.md"), name)
 		require.FileExists(t, filepath.Join(s.dir, "handouts/lab2-shop.md"), name)
 		require.NoFileExists(t, filepath.Join(s.dir, "lab1-toy/toyapi/api.go"), name)
 		require.Empty(t, s.git("status", "--porcelain"), name)
@@ -179,7 +185,7 @@ func TestStudentsUpdate(t *testing.T) {
 		require.NoError(t, os.Remove(filepath.Join(s.dir, "labrpc/doc.go")))
 		s.commit()
 		out := s.update(urls[name])
-		require.Contains(t, out, "lab1-toy/toytest/rules.go", name)
+		require.Contains(t, out, "\n    lab1-toy/toytest/rules.go\n    labrpc/doc.go\n", name)
 		mentionsWorkflow := strings.Contains(out, ".github/workflows/lab2.yml\nIf GitHub rejects")
 		require.Equal(t, name == "template", mentionsWorkflow, out)
 		require.Contains(t, s.read("lab1-toy/toytest/rules.go"), "the best rules", name)
@@ -194,6 +200,59 @@ func TestStudentsUpdate(t *testing.T) {
 	require.Equal(t, "All my courses.\n", outer.read("README.md"))
 	require.Contains(t, students["template"].read(".github/workflows/public.yml"), "push")
 	require.Contains(t, students["clone"].update(course), "already")
+}
+
+// A student has committed every file with CRLF, in a release that had no .gitattributes. Only real edits count as
+// changes, whether or not the student's history begins with a release.
+func TestLineEndsAreNotEdits(t *testing.T) {
+	if testing.Short() {
+		t.Skip("compiles the program update")
+	}
+	c := newCheckout(t)
+	useGitconfig(t)
+	const lines = "// 1\n// 2\n// 3\n// 4\n// 5\npackage labrpc\n"
+	names := []string{"labrpc/untouched.go", "labrpc/merged.go", "labrpc/replaced.go", "labrpc/removed.go"}
+	for _, text := range []string{"package labrpc\n", lines} { // the students begin with the second release
+		for _, name := range names {
+			c.Tree[name] = []byte(text)
+		}
+		r := released(t, c.Course, Options{})
+		delete(r.Files, ".gitattributes")
+		_, err := r.Grow(t.Context(), c.Repository, "student", c.head)
+		require.NoError(t, err)
+	}
+	clone := func() student {
+		s := student{t: t, dir: t.TempDir()}
+		c.do("clone", "-q", "-c", "core.autocrlf=true", "-b", "student", ".", s.dir)
+		return s
+	}
+	cloned, squashed := clone(), clone()
+	squashed.git("checkout", "-q", "--orphan", "squashed")
+
+	for _, name := range names {
+		c.Tree[name] = []byte(strings.Replace(lines, "1", "theirs", 1))
+	}
+	delete(c.Tree, "labrpc/removed.go")
+	c.grow(Options{})
+	require.NotContains(t, clone().read("labrpc/untouched.go"), "\r", "a new clone has LF")
+
+	program := buildUpdate(t)
+	for _, s := range []student{cloned, squashed} {
+		s.write("labrpc/merged.go", strings.Replace(s.read("labrpc/merged.go"), "5", "mine", 1))
+		s.write("labrpc/replaced.go", strings.Replace(s.read("labrpc/replaced.go"), "1", "mine", 1))
+		s.git("config", "core.autocrlf", "false")
+		s.git("add", "--renormalize", ".")
+		s.commit()
+		require.Contains(t, s.git("show", "HEAD:labrpc/untouched.go"), "\r\n")
+
+		out, err := s.run(program, c.Repository.Dir, "student")
+		require.NoError(t, err, out)
+		require.Contains(t, out, ":\n    labrpc/replaced.go\nTo see")
+		require.Contains(t, s.read("labrpc/untouched.go"), "theirs")
+		require.Regexp(t, "(?s)theirs.*mine", s.read("labrpc/merged.go"))
+		require.NoFileExists(t, filepath.Join(s.dir, "labrpc/removed.go"))
+		require.Empty(t, s.git("status", "--porcelain"))
+	}
 }
 
 // buildUpdate compiles the program update, and returns its path.

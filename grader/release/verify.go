@@ -11,6 +11,7 @@ import (
 	"io"
 	"os"
 	"os/exec"
+	"path"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -213,7 +214,7 @@ func (r *Release) recipes() error {
 // mayNameStaff reports whether a file may contain a name or an address of the staff: the licence, and the pages
 // in which instructors write how to reach them.
 func mayNameStaff(name string) bool {
-	return name == "LICENSE" || name == "README.md" || strings.HasPrefix(name, "handouts/")
+	return name == "LICENSE" || path.Base(name) == "README.md" || strings.HasPrefix(name, "handouts/")
 }
 
 // secretLines returns the long lines of the functions of all solutions that are not released,

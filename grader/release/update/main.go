@@ -5,10 +5,10 @@
 // URL is the address of the repository in which the course publishes its releases,
 // and BRANCH the branch with them, if it is not the main one. Commit your work first.
 //
-// Your files stay as they are. These are the .go files that lie directly in a lab's folder,
-// except the public tests. New labs are added. If you and the course have changed the
-// same lines of another file, the course's version replaces yours, and Update names
-// the file.
+// Your files stay as they are. These are the README and the .go files that lie directly in a
+// lab's folder, except the public tests. New labs are added. If you and the course have changed
+// the same lines of another file, the course's version replaces yours, and Update names
+// the file. Different line ends don't count as a change.
 //
 // It does not matter whether you began with a clone, with the archive or with a
 // template. If your repository and the course's have no commit in common, Update looks
@@ -108,10 +108,20 @@ func update(from []string) error {
 	if err != nil {
 		return err
 	}
+	base, err := git("merge-base", "HEAD", release)
+	if err != nil {
+		return err
+	}
+	edited, err := differences(base, mine)
+	if err != nil {
+		return err
+	}
 	replaced, err := merge(release)
 	if err != nil {
 		return err
 	}
+	// If the course has removed a file, git reports a conflict even if only the student's line ends differ.
+	replaced = slices.DeleteFunc(replaced, func(name string) bool { return !slices.Contains(edited, name) })
 	fmt.Printf("Merged version %s. Your files are unchanged.\n", version)
 	for _, line := range news.FindAllString(messages, -1) {
 		fmt.Println(line)
@@ -230,11 +240,16 @@ func fetchConverted(from []string, format string) (release string, err error) {
 	return release, err
 }
 
-// differences returns the files that differ between two trees or commits.
-func differences(a, b string) ([]string, error) {
+// differences returns the files that differ between two trees or commits in more than their line ends.
+func differences(a, b string) (names []string, err error) {
 	// In a subfolder, git would compare only the files whose paths begin with that folder.
-	names, err := git("diff-tree", "-r", "-z", "--name-only", a, b, "--", ":/")
-	return strings.FieldsFunc(names, func(r rune) bool { return r == 0 }), err
+	counts, err := git("diff-tree", "-r", "-z", "--numstat", "--ignore-cr-at-eol", a, b, "--", ":/")
+	for entry := range strings.SplitSeq(counts, "\x00") { // added lines, removed lines, name
+		if fields := strings.SplitN(entry, "\t", 3); len(fields) == 3 && !strings.HasPrefix(entry, "0\t0\t") {
+			names = append(names, fields[2])
+		}
+	}
+	return names, err
 }
 
 // mergeCommand begins each merge. Its flags override the student's settings, because releases are not signed, and later
@@ -266,7 +281,7 @@ func join(mine, newest string) error {
 }
 
 // yours matches the student's files and the public tests.
-var yours = regexp.MustCompile(`^lab[0-9][^/]*/[^/]+\.go$`)
+var yours = regexp.MustCompile(`^lab[0-9][^/]*/([^/]+\.go|README\.md)$`)
 
 // isYours reports whether a file is the student's. The tests in own_test.go are.
 func isYours(name string) bool {
@@ -276,7 +291,7 @@ func isYours(name string) bool {
 // merge merges a release. It returns the files that both the student and the course had changed, and that
 // were replaced by the course's version.
 func merge(release string) (replaced []string, err error) {
-	args := slices.Concat(mergeCommand, []string{"-m", "Merge a release of the course", "-Xno-renames"})
+	args := slices.Concat(mergeCommand, []string{"-m", "Merge a release of the course", "-Xno-renames", "-Xignore-cr-at-eol"})
 	inside, err := git("rev-parse", "--show-prefix") // if the repository has more than the course
 	if err != nil {
 		return nil, err
@@ -299,8 +314,8 @@ func merge(release string) (replaced []string, err error) {
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(shared)) {
-		// The course never changes a released stub. A conflict in a student's file means that the student
-		// already had it, for example from a newer archive.
+		// The course never changes a released stub or a lab's README. A conflict in a student's file means
+		// that the student already had it, for example from a newer archive.
 		side := "--ours"
 		if shared[name] || !isYours(name) {
 			side = "--theirs"
