@@ -180,7 +180,9 @@ func TestCostlyUpdateKeepsPastedTests(t *testing.T) {
 		require.Equal(t, string(text), trialtest.ReadText(t, student, name), name)
 	}
 	for name, text := range today.Files {
-		if work[name] == nil && !isStubFile(name) {
+		if path.Base(name) == "README.md" && labcourse.IsLab(path.Dir(name)) {
+			require.NoFileExists(t, filepath.Join(student, name), "the student may have a report under this name")
+		} else if work[name] == nil && !isStubFile(name) {
 			require.Equal(t, string(text), trialtest.ReadText(t, student, name), name)
 		}
 	}

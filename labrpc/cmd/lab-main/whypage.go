@@ -137,7 +137,7 @@ func (c *explainer) writePage(part string, lines []leaveout.Statement) (*program
 		for i, text := range strings.Split(strings.TrimRight(string(c.code.Files[name]), "\n"), "\n") {
 			line := codeLine{
 				Number:  i + 1,
-				Text:    strings.ReplaceAll(text, "\t", "    "),
+				Text:    strings.ReplaceAll(strings.TrimSuffix(text, "\r"), "\t", "    "),
 				Comment: strings.HasPrefix(strings.TrimSpace(text), "//"),
 			}
 			if a, ok := answers[name][i+1]; ok {

@@ -359,6 +359,12 @@ func TestAnswersRemain(t *testing.T) {
 	require.False(t, results.Right(m.names[1]))
 }
 
+func TestOptionsHaveNoCarriageReturns(t *testing.T) {
+	questions := all(t, maker(t, t.TempDir(), strings.ReplaceAll(program, "\n", "\r\n")))
+	require.NotEmpty(t, questions)
+	require.NotContains(t, strings.Join(questions[0].Options[0].Lines, "\n"), "\r")
+}
+
 func TestSubjects(t *testing.T) {
 	s := ReadSubjects([]byte("# Lab 9\n\n## Overview\n\n## 9A: votes\n\n### Commit\n\n# 9B: log\n\n## Beyond\n"))
 	for part, want := range map[string]string{"9A": "9A: votes", "9B": "9B: log", "9C": "9C"} {
