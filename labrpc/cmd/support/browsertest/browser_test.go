@@ -63,12 +63,10 @@ func TestBlockedScriptsAndStylesAreNoticed(t *testing.T) {
 	const policy = `<meta http-equiv="Content-Security-Policy" content="default-src 'none'">`
 	b := Open(t)
 	for page, isBlocked := range map[string]bool{
-		policy + "<script>let a</script>":            true,
-		policy + "<style>p { color: red }</style>":   true,
-		`<script src="missing.js"></script>`:         true,
-		`<link rel="stylesheet" href="missing.css">`: true,
-		`<img src="missing.png">`:                    false,
-		"<script>console.error('a')</script>":        false,
+		policy + "<script>let a</script>":          true,
+		policy + "<style>p { color: red }</style>": true,
+		`<script src="missing.js"></script>`:       false,
+		"<script>console.error('a')</script>":      false,
 	} {
 		file := filepath.Join(t.TempDir(), "page.html")
 		require.NoError(t, os.WriteFile(file, []byte("<!DOCTYPE html>"+page), 0o666))

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"strings"
 	"time"
 
 	"github.com/stretchr/testify/require"
@@ -60,21 +59,14 @@ func (p *Tab) handle(m message) {
 		}
 	case "Runtime.consoleAPICalled", "Runtime.exceptionThrown", "Log.entryAdded":
 		p.console = append(p.console, m.Method+" "+string(m.Params))
-		var e struct{ Entry logEntry }
-		if json.Unmarshal(m.Params, &e) == nil && e.Entry.isBlocked() {
-			p.blocked = append(p.blocked, e.Entry.Text+" "+e.Entry.URL)
+		// Only the browser's own messages have an entry. A failed request doesn't count, because some tests remove files.
+		var e struct {
+			Entry struct{ Level, Source, Text string }
+		}
+		if json.Unmarshal(m.Params, &e) == nil && e.Entry.Level == "error" && e.Entry.Source == "security" {
+			p.blocked = append(p.blocked, e.Entry.Text)
 		}
 	}
-}
-
-// A logEntry is a message from the browser itself, rather than from a script.
-type logEntry struct{ Level, Source, Text, URL string }
-
-// isBlocked reports whether the entry is about a script or a style that the page can't use. Other failed requests
-// don't count, because some tests provoke them.
-func (e logEntry) isBlocked() bool {
-	isCode := strings.HasSuffix(e.URL, ".js") || strings.HasSuffix(e.URL, ".css")
-	return e.Level == "error" && (e.Source == "security" || isCode)
 }
 
 // Complaints returns the messages on the console so far.
