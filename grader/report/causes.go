@@ -131,7 +131,7 @@ var (
 	}
 	fallen = cause{
 		reason:        "the same files now earn less than they did when the grade was final",
-		advice:        `To keep the earlier grades, follow "Finish a lab with its released tests" in grader/docs/adapting.md`,
+		advice:        `If an update caused this, you can follow "Finish a lab with its released tests" in grader/docs/adapting.md`,
 		command:       "-replace everybody",
 		isOneDecision: true,
 	}
