@@ -83,7 +83,9 @@ func (c *Class) settleTime(i int, h *handin.HandIn, facts *record.Submission) st
 	if facts.Deadline.HandedIn && slices.Equal(listedTimes(facts.Deadline), listedTimes(earlier.Deadline)) {
 		compareListedFiles(facts, earlier)
 	}
-	if earlier.Files == facts.Files && facts.Files != "" {
+	// An older grader may have chosen other files from the same upload.
+	isSameUpload := isShown && shown.Format(time.DateTime) == earlier.WorksheetTime && c.hasGradedFiles(*h)
+	if (earlier.Files == facts.Files || isSameUpload) && facts.Files != "" {
 		facts.At = earlier.At
 		facts.WorksheetTime = earlier.WorksheetTime
 		facts.StaleTime = earlier.StaleTime
