@@ -226,7 +226,7 @@ var (
 	}
 	unopened = cause{
 		reason:           "the submission may contain work that wasn't graded",
-		beforeCorrection: "To grade it, take the lab's .go files out of the upload",
+		beforeCorrection: "To grade it, unpack the lab's .go files, put their paths in place of FILES",
 		correctionReason: "unpacked by the staff",
 		advice:           orAccept,
 		command:          replace,
@@ -234,7 +234,7 @@ var (
 	}
 	misplaced = cause{
 		reason:           "some work is in the wrong folder",
-		beforeCorrection: "To grade it, check that it is the student's newest work and was on time",
+		beforeCorrection: "To grade it, check that it is the student's newest work",
 		correctionReason: "wrong folder",
 		advice:           orAccept,
 		command:          replace,
@@ -253,7 +253,7 @@ var (
 	}
 	lostFiles = cause{
 		reason:           "the resubmission lacks work that earned points before",
-		beforeCorrection: "To grade the files together, take the missing ones from the earlier submission",
+		beforeCorrection: "To grade the files together, find the missing ones in the earlier submission, put their paths in place of FILES",
 		correctionReason: "from the earlier submission",
 		advice:           orAccept,
 		command:          replace,

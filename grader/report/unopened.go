@@ -28,6 +28,10 @@ func (f gradeFacts) aboutUnopened() questions {
 	if files != "" {
 		c = misplaced
 	}
+	if f.grade.Choice != nil && f.today.submission.Misplaced != nil { // only the graded files date a commit
+		c.beforeCorrection = `If that work was committed late, first enter its time in the "handed in" column of the ` +
+			"-extensions file, and grade again. " + c.beforeCorrection
+	}
 	q := f.askAboutFiles(c, "unopened "+work.Upload, work.Why)
 	q.files = files
 	return questions{q}
@@ -54,15 +58,17 @@ func couldGainFrom(g *marks.Grade, work handin.Unopened) bool {
 	return g.Points == 0 || !g.Complete()
 }
 
-// misplacedFiles returns a submission's misplaced files as arguments of a command. It returns "" unless they are all in
-// one folder on the staff's disk, because the staff must otherwise choose or unpack them.
+// misplacedFiles returns a submission's misplaced files as arguments of a command. It returns "" if the staff must
+// first unpack them, or choose between several with the same name.
 func misplacedFiles(g *marks.Grade, paths []string) string {
 	var files []string
+	seen := make(map[string]bool)
 	for _, name := range paths {
 		file := filepath.Join(g.HandIn, name)
-		if !disk.Exists(file) || path.Dir(name) != path.Dir(paths[0]) {
+		if !disk.Exists(file) || seen[path.Base(name)] {
 			return ""
 		}
+		seen[path.Base(name)] = true
 		files = append(files, shell.Path(say.Plain(file)))
 	}
 	return strings.Join(files, " ")
