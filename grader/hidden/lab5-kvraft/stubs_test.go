@@ -47,4 +47,6 @@ var (
 	onServers     func(t *testing.T, servers int, body func(*play))
 	runGroups     func(t *testing.T, groups int, o options, body func(*cluster))
 	onGroups      func(t *testing.T, maxState int, body func(*stage))
+
+	proposeInOrder func(*stage, []kvapi.Command) ([]*kvtest.Client, []*kvtest.Asked)
 )
