@@ -15,7 +15,7 @@ import (
 // prepareForFalls supplies what the report needs to compare today's results with the final grades in earlier, which may
 // be nil. Without a setup, no grade is held for falling.
 func (c *Class) prepareForFalls(earlier *record.Record) {
-	if c.Sample { // people grade it with other flags to try them out
+	if c.Sample { // people rerun the sample class with other flags, which may lower its grades
 		return
 	}
 	setup := record.SetupOf(c.Lab, c.course.Labs, c.Settings)

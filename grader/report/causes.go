@@ -12,7 +12,7 @@ type cause struct {
 	isFact         bool // the staff need not decide anything, unless it holds the grade
 	isOneDecision  bool // one command settles it for all students
 	hasLongDetails bool // each student needs a separate line, but the advice is the same
-	hasTwoGrades   bool // the staff can choose between two grades, so each student needs different advice
+	hasTwoGrades   bool // the staff can choose between two grades or versions, so each student needs different advice
 
 	// isLeftToTotal is true if the total command ignores the cause for a student without a submission. It gives no 0
 	// unless the staff ask for that, and the other labs may show whose an unmatched submission is.

@@ -67,9 +67,10 @@ func (r *Report) Changes() (lines []string) {
 		return nil
 	}
 	changes := r.newChanges()
-	if n := len(changes); n > 0 {
-		lines = append(lines, fmt.Sprintf("The points changed for %d %s:", n, say.Plural(n, "student")))
+	if len(changes) == 0 {
+		return nil
 	}
+	lines = append(lines, fmt.Sprintf("The points changed for %s:", counted(len(changes), "student")))
 	type line struct{ submission, text string }
 	var order []line
 	names := make(map[line][]string)

@@ -215,14 +215,21 @@ func (f gradeFacts) warnings() (all questions) {
 	for _, warning := range f.today.submission.FetchWarnings {
 		warn(missingFetches, warning)
 	}
-	// These doubts have held the grade, so accepting the points has settled them.
-	isSettled := f.isAccepted() && (f.today.submission.RejectedTime != "" || f.aboutCommits() != nil && !f.aboutCommits().isHeld())
-	if g := f.grade; len(g.Doubts) > 0 && !isSettled {
+	if g := f.grade; len(g.Doubts) > 0 && !f.hasAcceptedTime() {
 		warn(uncertainTime, strings.Join(g.Doubts, " "))
 	} else if g.Doubts == nil && g.Choice == nil && untimed(g) && isLate(g) && (f.lab.Late.PerDay > 0 || f.lab.Late.Until > 0) {
 		warn(uncertainTime, "The submission time is unknown, so no late penalty was applied.")
 	}
 	return all
+}
+
+// hasAcceptedTime reports whether doubts about the submission time held the grade, and the staff accepted the points.
+func (f gradeFacts) hasAcceptedTime() bool {
+	if !f.isAccepted() {
+		return false
+	}
+	aboutCommits := f.aboutCommits()
+	return f.today.submission.RejectedTime != "" || aboutCommits != nil && !aboutCommits.isHeld()
 }
 
 func (f gradeFacts) deadline() handin.Deadline {

@@ -30,7 +30,7 @@ type Fall struct {
 }
 
 // finalOf returns the description of one of the [Record.Results]. was is the final grade that it replaces, or nil. An
-// override excuses a lost test only while it stands, so the result keeps what was says about such a test.
+// override excuses a lost test only while it stands, so such a test keeps its share from the earlier final grade.
 func (r *Record) finalOf(g *marks.Grade, was *Final) *Final {
 	s := r.Submissions[Key(g)]
 	f := &Final{
@@ -66,7 +66,7 @@ func (f *Final) shareOf(test string) int {
 	return wholeShare
 }
 
-// isAbove reports whether a result is lower than the final grade. Platforms and the course grade convert the points, so a
+// isAbove reports whether the final grade is higher than a result. Platforms and the course grade convert the points, so a
 // higher maximum can lower a grade too.
 func (f *Final) isAbove(g *marks.Grade) bool {
 	return g.Points < f.Points || f.Max > 0 && g.Points*f.Max < f.Points*g.Max
