@@ -15,6 +15,7 @@ import (
 	"distlabs/grader/internal/stubs"
 	"distlabs/grader/marks"
 	"distlabs/grader/sandbox"
+	"distlabs/grader/say"
 	"distlabs/grader/store"
 	"distlabs/grader/trial"
 	"distlabs/labrpc/simtest"
@@ -32,10 +33,7 @@ type Solved struct {
 }
 
 func (s *Solved) Error() string {
-	tests := strings.Join(s.Tests, ", ")
-	if len(s.Tests) > 3 {
-		tests = fmt.Sprintf("%s and %d more", strings.Join(s.Tests[:3], ", "), len(s.Tests)-3)
-	}
+	tests := say.List(s.Tests, 3)
 	restore := "replace them with the files from a fresh copy of the course, or reinstall the course"
 	if s.commands != nil {
 		restore = "run the following in the course's folder. Your work will stay in git's history or stash.\n  " +

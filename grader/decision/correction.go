@@ -10,6 +10,7 @@ import (
 
 	"distlabs/grader/disk"
 	"distlabs/grader/marks"
+	"distlabs/grader/say"
 )
 
 // A Correction is a person's decision to grade a corrected copy of some files. It is stored in the folder of the
@@ -52,10 +53,7 @@ func Changes(name string, own, corrected []byte) (lines []string) {
 	if len(lines) > longest {
 		return []string{fmt.Sprintf("%s differs in many lines", name)}
 	}
-	if more := len(lines) - most; more > 0 {
-		lines = append(lines[:most], fmt.Sprintf("… and %d more", more))
-	}
-	return lines
+	return say.FirstFew(lines, most, "… and %d more")
 }
 
 // ReadCorrections reads the corrections of a report. There may be none.

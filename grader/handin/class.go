@@ -28,13 +28,10 @@ func unknownClass(path, found string) error {
 
 func few(names []string) string {
 	var short []string
-	for _, name := range names[:min(3, len(names))] {
+	for _, name := range names {
 		short = append(short, say.Plain(filepath.Base(name)))
 	}
-	if len(names) > 3 {
-		short = append(short, "…")
-	}
-	return strings.Join(short, ", ")
+	return say.List(short, 3)
 }
 
 // repeats reports whether two of some folders or archives have a .go file of the same name. files

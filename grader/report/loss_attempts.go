@@ -91,8 +91,8 @@ func (x *explanation) addMissingCode() {
 			x.Remarks = append(x.Remarks, fmt.Sprintf("The code for part %s was not submitted.", part.Name))
 		case len(stubs) > 0:
 			verb := agreeing(len(stubs), "is still a stub", "are still stubs")
-			if more := len(stubs) - mostStubs; more > 1 {
-				stubs = append(stubs[:mostStubs], fmt.Sprintf("%d more functions", more))
+			if len(stubs) > mostStubs+1 {
+				stubs = say.FirstFew(stubs, mostStubs, "%d more functions")
 			}
 			x.Remarks = append(x.Remarks, fmt.Sprintf("In part %s, %s %s.", part.Name, series(stubs, "and"), verb))
 		case len(part.Unused) > 0:

@@ -13,6 +13,8 @@ import (
 	"unsafe"
 
 	"golang.org/x/sys/unix"
+
+	"distlabs/grader/internal/fileop"
 )
 
 // BecomeInside must be called first in main. The namespaces sandbox starts this program again as a helper. In
@@ -73,7 +75,7 @@ func (m *mounter) show(path string, flags uintptr) {
 		at := filepath.Join(newRoot, path)
 		if info.IsDir() {
 			err = os.MkdirAll(at, 0o755)
-		} else if err = os.MkdirAll(filepath.Dir(at), 0o755); err == nil && !exists(at) {
+		} else if err = os.MkdirAll(filepath.Dir(at), 0o755); err == nil && !fileop.IsTaken(at) {
 			err = os.WriteFile(at, nil, 0o644)
 		}
 		return errors.Join(err, unix.Mount(path, at, "", unix.MS_BIND|flags, ""))
@@ -278,9 +280,4 @@ func confineByLandlock(c *enclosure) error {
 		return fmt.Errorf("landlock: %w", errno)
 	}
 	return nil
-}
-
-func exists(path string) bool {
-	_, err := os.Lstat(path)
-	return err == nil
 }

@@ -10,6 +10,7 @@ import (
 	"time"
 	"unicode"
 
+	"github.com/dustin/go-humanize/english"
 	"golang.org/x/text/unicode/norm"
 )
 
@@ -126,4 +127,21 @@ func Cell(s string) string {
 		return "'" + s
 	}
 	return s
+}
+
+// FirstFew returns at most the given number of items. If it leaves some out, it adds an item that counts them in the
+// format rest, such as "and %d more lines".
+func FirstFew(items []string, most int, rest string) []string {
+	if len(items) <= most {
+		return items
+	}
+	return append(items[:most:most], fmt.Sprintf(rest, len(items)-most))
+}
+
+// List joins the first few items with commas, as in "a, b, c" or "a, b, c and 4 more".
+func List(items []string, most int) string {
+	if len(items) <= most {
+		return strings.Join(items, ", ")
+	}
+	return english.WordSeries(FirstFew(items, most, "%d more"), "and")
 }

@@ -33,3 +33,11 @@ func TestWhetherTheGraderIsInstalled(t *testing.T) {
 	require.True(t, installed(filepath.Join(prefix, "bin", "grader")))
 	require.False(t, installed(filepath.Join(prefix, "grader")))
 }
+
+func TestList(t *testing.T) {
+	items := []string{"a", "b", "c", "d"}
+	for n, want := range []string{"", "a", "a, b", "a, b and 1 more", "a, b and 2 more"} {
+		require.Equal(t, want, List(items[:n], 2))
+	}
+	require.Equal(t, []string{"a", "b", "c", "d"}, items, "List changed its argument")
+}

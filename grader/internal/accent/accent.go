@@ -2,6 +2,7 @@
 package accent
 
 import (
+	"slices"
 	"unicode"
 
 	"golang.org/x/text/unicode/norm"
@@ -26,4 +27,9 @@ func Plain(r rune) []string {
 		return []string{string(parts[0])}
 	}
 	return nil
+}
+
+// Strip removes the accents and other marks from a text.
+func Strip(s string) string {
+	return string(slices.DeleteFunc([]rune(norm.NFD.String(s)), unicode.IsMark))
 }

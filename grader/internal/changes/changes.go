@@ -160,14 +160,9 @@ func (l *Lab) detail(format string, args ...any) {
 // list adds a line with the first few names to the summary, if there are any.
 func (l *Lab) list(what string, names []string) {
 	const most = 5 // they fit into a line or two
-	if len(names) == 0 {
-		return
+	if len(names) > 0 {
+		l.Summary = append(l.Summary, what+": "+say.List(names, most))
 	}
-	line := what + ": " + strings.Join(names[:min(most, len(names))], ", ")
-	if len(names) > most {
-		line += fmt.Sprintf(" and %d more", len(names)-most)
-	}
-	l.Summary = append(l.Summary, line)
 }
 
 func (l *Lab) compareSettings(before, now *settings.Lab, parts []marks.Part) {

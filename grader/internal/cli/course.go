@@ -11,7 +11,7 @@ import (
 	"golang.org/x/mod/modfile"
 
 	"distlabs/grader/disk"
-	"distlabs/grader/internal/locate"
+	"distlabs/grader/internal/fileop"
 	"distlabs/grader/marks"
 	"distlabs/grader/trial"
 	"distlabs/labrpc/course"
@@ -95,7 +95,7 @@ func workFolder(c *trial.Course) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	if locate.IsBelow(c.Root, dir) {
+	if fileop.IsBelow(c.Root, dir) {
 		return "out", nil
 	}
 	cache, err := os.UserCacheDir()

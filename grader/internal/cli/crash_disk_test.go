@@ -20,7 +20,6 @@ import (
 
 	"distlabs/grader/internal/fileop"
 	"distlabs/grader/internal/layout"
-	"distlabs/grader/internal/locate"
 	"distlabs/grader/internal/lock"
 )
 
@@ -93,7 +92,7 @@ var irreplaceable = regexp.MustCompile(`/(card|record|uploads|overrides|correcti
 func (c diskCache) apply(op fileop.Op) {
 	switch op.Kind {
 	case fileop.Mkdir:
-		for dir := op.Path; !fileop.Exists(dir); dir = filepath.Dir(dir) {
+		for dir := op.Path; !fileop.IsTaken(dir); dir = filepath.Dir(dir) {
 			c.names[dir] = true
 		}
 	case fileop.Write:
@@ -105,7 +104,7 @@ func (c diskCache) apply(op fileop.Op) {
 	case fileop.Move:
 		for _, set := range []map[string]bool{c.contents, c.names} {
 			for path := range maps.Clone(set) {
-				if locate.IsBelow(op.Path, path) {
+				if fileop.IsBelow(op.Path, path) {
 					delete(set, path)
 					set[op.To+strings.TrimPrefix(path, op.Path)] = true
 				}

@@ -122,7 +122,7 @@ func TestCostlyFetchSurvivesAStopAtEveryOperation(t *testing.T) {
 			for stop, op := range ops {
 				// Register does the same at most starting points.
 				isRegistering := !slices.ContainsFunc(ops[:stop+1], func(op fileop.Op) bool {
-					return isBelow(RecordFolder(undisturbed.dir), op.Path)
+					return fileop.IsBelow(RecordFolder(undisturbed.dir), op.Path)
 				})
 				if isRegistering && name != "first fetch" && name != "leftovers" {
 					continue
@@ -185,7 +185,7 @@ func TestCommitsAreSyncedBeforeAnythingDependsOnThem(t *testing.T) {
 	ops, err := f.fetchWithFaults(noFaults)
 	require.NoError(t, err)
 	for _, name := range []string{f.objectFile("HEAD"), f.objectFile("HEAD:day.txt"), "refs/grader/" + f.pushed[2]} {
-		for path := filepath.Join(f.gitDir(), name); isBelow(f.class.Folder, path); path = filepath.Dir(path) {
+		for path := filepath.Join(f.gitDir(), name); fileop.IsBelow(f.class.Folder, path); path = filepath.Dir(path) {
 			require.Contains(t, syncedBefore(ops, record), path)
 		}
 	}

@@ -33,7 +33,7 @@ func (c clone) gitFiles() (map[string]fs.FileInfo, error) {
 func (c clone) isEmpty() bool {
 	files, err := c.gitFiles()
 	for path, info := range files {
-		if !info.IsDir() && isBelow(c.objects(), path) {
+		if !info.IsDir() && fileop.IsBelow(c.objects(), path) {
 			return false
 		}
 	}
@@ -98,9 +98,4 @@ func resolved(path string) string {
 		return target
 	}
 	return path
-}
-
-// isBelow reports whether path is dir, or is inside it.
-func isBelow(dir, path string) bool {
-	return path == dir || strings.HasPrefix(path, dir+string(filepath.Separator))
 }

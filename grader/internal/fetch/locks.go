@@ -73,6 +73,6 @@ func (c clone) removeStaleLocks(ctx context.Context, minAge time.Duration) error
 
 // isTemporary reports whether git would have removed a file before exiting. A branch's name can't end in ".lock".
 func (c clone) isTemporary(path string) bool {
-	isDownload := isBelow(c.objects(), path) && strings.HasPrefix(filepath.Base(path), "tmp_")
+	isDownload := fileop.IsBelow(c.objects(), path) && strings.HasPrefix(filepath.Base(path), "tmp_")
 	return isDownload || strings.HasSuffix(path, ".lock") || path == filepath.Join(c.gitDir(), "packed-refs.new")
 }

@@ -10,6 +10,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"distlabs/grader/internal/fileop"
 )
 
 // checkIdle returns an error if a git is working in a folder, or if it can't tell. That git may be a TA's, or it may
@@ -25,7 +27,7 @@ func checkIdle(ctx context.Context, dir string) error {
 	}
 	dir = resolved(dir)
 	for id, paths := range gits {
-		if slices.ContainsFunc(paths, func(path string) bool { return isBelow(dir, resolved(path)) }) {
+		if slices.ContainsFunc(paths, func(path string) bool { return fileop.IsBelow(dir, resolved(path)) }) {
 			return fmt.Errorf("git is still running in %s as process %s", dir, id)
 		}
 	}

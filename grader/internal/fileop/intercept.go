@@ -2,7 +2,6 @@ package fileop
 
 import (
 	"path/filepath"
-	"strings"
 	"sync"
 )
 
@@ -56,5 +55,5 @@ func (op Op) isBelow(dir string) bool {
 		path = op.Paths[len(op.Paths)-1]
 	}
 	path, err := filepath.Abs(path)
-	return err == nil && (path == dir || strings.HasPrefix(path, dir+string(filepath.Separator)))
+	return err == nil && IsBelow(dir, path)
 }

@@ -15,7 +15,7 @@ const concurrentSyncs = 32
 // paths must be on one disk. Missing ones are skipped.
 func Sync(paths ...string) error {
 	paths = slices.Compact(slices.Sorted(slices.Values(paths)))
-	paths = slices.DeleteFunc(paths, func(path string) bool { return !Exists(path) })
+	paths = slices.DeleteFunc(paths, func(path string) bool { return !IsTaken(path) })
 	if len(paths) == 0 {
 		return nil
 	}

@@ -13,6 +13,7 @@ import (
 	"distlabs/grader/handin"
 	"distlabs/grader/internal/commits"
 	"distlabs/grader/internal/fetch"
+	"distlabs/grader/internal/fileop"
 	"distlabs/grader/internal/groups"
 	"distlabs/grader/internal/locate"
 	"distlabs/grader/internal/record"
@@ -224,7 +225,7 @@ func (r *storedReport) isSameWork(other *storedReport, g *marks.Grade) bool {
 
 // contains reports whether path is dir or is inside it, even through links.
 func contains(dir, path string) bool {
-	return locate.IsBelow(locate.Absolute(dir), locate.Absolute(path)) || locate.IsBelow(locate.Real(dir), locate.Real(path))
+	return fileop.IsBelow(locate.Absolute(dir), locate.Absolute(path)) || fileop.IsBelow(locate.Real(dir), locate.Real(path))
 }
 
 // printSpared says what was spared, why, and how to remove it.

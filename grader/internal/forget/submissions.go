@@ -148,8 +148,8 @@ func (f *eraser) mayErase(course *trial.Course, path string) bool {
 	for _, lab := range course.Labs {
 		parts = append(parts, course.Path(lab.Dir))
 	}
-	containsOurs := locate.IsBelow(abs, course.Root) || locate.IsBelow(abs, reports)
-	inCourse := slices.ContainsFunc(parts, func(part string) bool { return locate.IsBelow(part, abs) })
+	containsOurs := fileop.IsBelow(abs, course.Root) || fileop.IsBelow(abs, reports)
+	inCourse := slices.ContainsFunc(parts, func(part string) bool { return fileop.IsBelow(part, abs) })
 	return !containsOurs && !inCourse
 }
 

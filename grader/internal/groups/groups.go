@@ -10,8 +10,7 @@ import (
 	"strings"
 	"unicode"
 
-	"golang.org/x/text/unicode/norm"
-
+	"distlabs/grader/internal/accent"
 	"distlabs/grader/people"
 )
 
@@ -72,5 +71,5 @@ func isLatin(name string) bool {
 }
 
 func withoutAccents(name string) string {
-	return string(slices.DeleteFunc([]rune(norm.NFD.String(people.Fold(name))), unicode.IsMark))
+	return accent.Strip(people.Fold(name))
 }

@@ -80,11 +80,11 @@ func (c *Change) MoveAside(paths ...string) error {
 		if c.covers(path) {
 			continue
 		}
-		for filepath.Dir(path) != "." && !fileop.Exists(c.path(filepath.Dir(path))) {
+		for filepath.Dir(path) != "." && !fileop.IsTaken(c.path(filepath.Dir(path))) {
 			path = filepath.Dir(path) // undoing the change also removes new parents
 		}
 		c.isListed[path] = true
-		c.replaced = append(c.replaced, replacedPath{Path: path, New: !fileop.Exists(c.path(path))})
+		c.replaced = append(c.replaced, replacedPath{Path: path, New: !fileop.IsTaken(c.path(path))})
 	}
 	if len(c.replaced) == first {
 		return nil
@@ -160,7 +160,7 @@ func (c *Change) renameAll(renames []rename) error {
 	var folders []string
 	for _, r := range renames {
 		folders = append(folders, slices.Concat(c.parentsOf(r.From), c.parentsOf(r.To))...)
-		if !fileop.Exists(c.path(r.From)) {
+		if !fileop.IsTaken(c.path(r.From)) {
 			continue
 		}
 		if err := fileop.Rename(c.path(r.From), c.path(r.To)); err != nil {
@@ -183,7 +183,7 @@ func (c *Change) parentsOf(path string) (folders []string) {
 
 // walk visits start, if it exists, and everything below it. The paths are relative to root.
 func walk(root, start string, visit func(path string, e fs.DirEntry)) error {
-	if !fileop.Exists(filepath.Join(root, start)) {
+	if !fileop.IsTaken(filepath.Join(root, start)) {
 		return nil
 	}
 	return filepath.WalkDir(filepath.Join(root, start), func(path string, e fs.DirEntry, err error) error {

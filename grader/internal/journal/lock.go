@@ -79,7 +79,7 @@ func catchUp(dir string, l *lock.Lock) error {
 		_ = RemoveLeftovers(dir) // the staff have been warned about them
 		return Recover(dir)
 	}
-	if fileop.Exists(filepath.Join(dir, Folder)) {
+	if fileop.IsTaken(filepath.Join(dir, Folder)) {
 		return fmt.Errorf("the grader can't recover from an interrupted command: %w", l.WriteErr)
 	}
 	return nil

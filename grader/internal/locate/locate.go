@@ -13,6 +13,7 @@ import (
 	"slices"
 
 	"distlabs/grader/disk"
+	"distlabs/grader/internal/fileop"
 )
 
 // A Location is stored along with a report's paths. It is zero in the reports of earlier versions.
@@ -46,7 +47,7 @@ func (l *Location) Update(dir string, paths []*string) {
 		now, isOwn := move.Follow(*path)
 		if now != *path {
 			own = append(own, now)
-			l.HasFollowed = l.HasFollowed || !IsBelow(l.Folder, now)
+			l.HasFollowed = l.HasFollowed || !fileop.IsBelow(l.Folder, now)
 		}
 		if now != *path || !isOwn {
 			others = append(others, *path)

@@ -57,7 +57,7 @@ func Folder(ctx context.Context, dir string, access Access, whileBusy func() err
 		return nil, err
 	}
 	path := filepath.Join(dir, Name)
-	isNew := !fileop.Exists(path)
+	isNew := !fileop.IsTaken(path)
 	l.file, err = await(ctx, whileBusy, func() (*os.File, error) { return File(path) })
 	if isNew { // otherwise a visit by root or by another TA would lock out the folder's owner
 		fileop.ShareLikeFolder(path)
