@@ -19,6 +19,12 @@ import (
 	"time"
 )
 
+// Exists reports whether a file or folder exists.
+func Exists(path string) bool {
+	_, err := os.Stat(path)
+	return err == nil
+}
+
 // Rename renames a file or a folder. A file with the new name is replaced.
 func Rename(from, to string) error {
 	return retry(inUse, func() error { return os.Rename(from, to) })

@@ -10,6 +10,8 @@ import (
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"distlabs/labrpc/internal/say"
 )
 
 // TextOptions are the options of [WriteText]. The zero value shows everything.
@@ -127,7 +129,7 @@ func facts(t Trace) []string {
 	h := t.Header
 	facts := []string{fmt.Sprintf("seed %d", h.Seed)}
 	if h.Processors > 0 {
-		facts = append(facts, count(h.Processors, "processor"))
+		facts = append(facts, say.Count(h.Processors, "processor"))
 	}
 	if h.Race {
 		facts = append(facts, "race detector on")
@@ -136,19 +138,12 @@ func facts(t Trace) []string {
 	if n := len(t.Events); n > 0 {
 		total = int(t.Events[n-1].ID)
 	}
-	return append(facts, count(len(h.Nodes), "node"), count(total, "event"))
-}
-
-func count(n int, what string) string {
-	if n != 1 {
-		what += "s"
-	}
-	return strconv.Itoa(n) + " " + what
+	return append(facts, say.Count(len(h.Nodes), "node"), say.Count(total, "event"))
 }
 
 func writeOmitted(out io.Writer, n int, where string) {
 	if n > 0 {
-		fmt.Fprintf(out, "     ...  %s %s\n", count(n, "event"), where)
+		fmt.Fprintf(out, "     ...  %s %s\n", say.Count(n, "event"), where)
 	}
 }
 
@@ -259,7 +254,7 @@ func paint(on bool, k Kind, s string) string {
 	default:
 		code = "2" // dim
 	}
-	return "\x1b[" + code + "m" + s + "\x1b[0m"
+	return say.Paint(code, s)
 }
 
 // clean escapes control and format characters, which could move the cursor or

@@ -11,6 +11,7 @@ import (
 	"text/tabwriter"
 
 	"distlabs/labrpc/cluster/control"
+	"distlabs/labrpc/internal/say"
 )
 
 // An action is a command that changes a running cluster, or prints its state.
@@ -231,10 +232,5 @@ func status(c *control.Client, out io.Writer, args []string) error {
 
 // lost describes the files that have been lost with their nodes.
 func lost(files []string) string {
-	const most = 10
-	text := strings.Join(files[:min(len(files), most)], ", ")
-	if more := len(files) - most; more > 0 {
-		text += fmt.Sprintf(" and %d more", more)
-	}
-	return "Lost because files are not replicated: " + text
+	return "Lost because files are not replicated: " + say.Series(say.FirstFew(files, 10, "%d more"))
 }

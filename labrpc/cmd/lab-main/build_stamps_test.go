@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"distlabs/labrpc/files"
 )
 
 func TestOnlyDamagedProgramsAreRemoved(t *testing.T) {
@@ -19,6 +21,6 @@ func TestOnlyDamagedProgramsAreRemoved(t *testing.T) {
 
 		_, err := buildProgram(exec.Command("go", "version"), path)
 		require.NoError(t, err)
-		require.Equal(t, found == intact, exists(path), "%q", found)
+		require.Equal(t, found == intact, files.Exists(path), "%q", found)
 	}
 }

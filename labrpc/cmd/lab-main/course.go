@@ -9,6 +9,7 @@ import (
 
 	"distlabs/labrpc/cmd/support/why"
 	"distlabs/labrpc/course"
+	"distlabs/labrpc/files"
 	"distlabs/labrpc/internal/project"
 )
 
@@ -66,7 +67,7 @@ func findCourse(s session) (string, error) {
 // isCourse reports whether a folder contains a go.mod and labs.
 func isCourse(dir string) bool {
 	names, err := course.Labs(dir)
-	return err == nil && len(names) > 0 && exists(filepath.Join(dir, "go.mod"))
+	return err == nil && len(names) > 0 && files.Exists(filepath.Join(dir, "go.mod"))
 }
 
 // self returns the command that starts this program.
@@ -92,7 +93,7 @@ func findLab(s session, name string) (lab, error) {
 		return lab{}, err
 	}
 	name = strings.TrimSuffix(filepath.ToSlash(filepath.Clean(name)), "/")
-	if exists(filepath.Join(root, project.Folder)) {
+	if files.Exists(filepath.Join(root, project.Folder)) {
 		names = append(names, project.Folder)
 	} else if name == project.Folder {
 		return lab{}, fmt.Errorf("there is no folder named %s in %s; to start a project, see %s", name, root, project.Tutorial)

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"distlabs/labrpc/course"
+	"distlabs/labrpc/files"
 )
 
 // findTested returns the named lab, for a command that compiles or reads its files. An overlay may replace some of
@@ -32,7 +33,7 @@ func (l lab) elsewhere(s session) bool { return l.overlay == "" && !l.contains(s
 // forSubmission returns the same command for the submission in the working directory, or "" if the
 // command grader, which reads submissions, is not installed.
 func (l lab) forSubmission(s session) string {
-	if !isCourse(course.Installed(s.program)) || !exists(filepath.Join(l.root, "grader")) {
+	if !isCourse(course.Installed(s.program)) || !files.Exists(filepath.Join(l.root, "grader")) {
 		return ""
 	}
 	words := []string{l.self}

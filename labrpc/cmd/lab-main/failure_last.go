@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"distlabs/labrpc/course"
+	"distlabs/labrpc/files"
 	"distlabs/labrpc/internal/project"
 	"distlabs/labrpc/simtest"
 )
@@ -26,7 +27,7 @@ func markExplained(dir string, pages []string) {
 	if at := slices.IndexFunc(pages, isDiagram); at >= 0 {
 		name = filepath.Base(pages[at])
 	}
-	if exists(dir) {
+	if files.Exists(dir) {
 		os.WriteFile(filepath.Join(dir, explainedFile), []byte(name+"\n"), 0o666) // after an error, the newest trace is shown
 	}
 }
@@ -53,7 +54,7 @@ func findFailure(s session, names []string) (savedFailure, error) {
 func findFailureFolder(s session, names []string) (string, error) {
 	path := s.path(names[0])
 	isTested := course.IsLab(filepath.Base(path)) || filepath.Clean(names[0]) == project.Folder
-	if len(names) == 1 && exists(path) && !isTested {
+	if len(names) == 1 && files.Exists(path) && !isTested {
 		found, err := lastFailure([]string{path})
 		if err == nil && found == "" {
 			err = fmt.Errorf("there is no %s in %s or its subfolders", simtest.TraceFile, path)
@@ -68,7 +69,7 @@ func findFailureFolder(s session, names []string) (string, error) {
 	hasRun := false
 	for _, command := range []string{"test", "stress", "replay", "explore"} {
 		dir := filepath.Join(l.out, command, l.name)
-		hasRun = hasRun || exists(dir)
+		hasRun = hasRun || files.Exists(dir)
 		folders = append(folders, filepath.Join(dir, filepath.Join(names[1:]...)))
 	}
 	found, err := lastFailure(folders)
@@ -90,7 +91,7 @@ func (f savedFailure) diagram() (string, error) {
 		name, _ := os.ReadFile(filepath.Join(f.dir, explainedFile)) // most failures have no mark
 		page = filepath.Join(f.dir, strings.TrimSpace(string(name)))
 	}
-	if isDiagram(page) && exists(page) {
+	if isDiagram(page) && files.Exists(page) {
 		return page, nil
 	}
 	path, err := f.trace()
@@ -105,13 +106,13 @@ func (f savedFailure) trace() (string, error) {
 	if f.file != "" && !isDiagram(f.file) {
 		return f.file, nil
 	}
-	if path := filepath.Join(f.dir, simtest.TraceFile); exists(path) {
+	if path := filepath.Join(f.dir, simtest.TraceFile); files.Exists(path) {
 		return path, nil
 	}
-	if output := filepath.Join(f.dir, outputFile); exists(output) {
+	if output := filepath.Join(f.dir, outputFile); files.Exists(output) {
 		return "", fmt.Errorf("the last failure left no trace; the test's output is in %s", output)
 	}
-	if diagram := filepath.Join(f.dir, simtest.ShortFile); exists(diagram) {
+	if diagram := filepath.Join(f.dir, simtest.ShortFile); files.Exists(diagram) {
 		return "", fmt.Errorf("only a random schedule has failed, and its events are in the diagram %s", diagram)
 	}
 	return "", errors.New("the last failure left no trace")

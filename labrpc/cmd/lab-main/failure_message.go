@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"distlabs/labrpc/cmd/support/testrun"
+	"distlabs/labrpc/internal/say"
 	"distlabs/labrpc/simtest"
 )
 
@@ -69,7 +70,7 @@ func (l lab) raceMessage(races []testrun.Race) message {
 	}
 	if more := len(races) - 1; more > 0 {
 		m.details = append(m.details, "The race detector also "+
-			"found races between "+plural(more, "more pair")+" of lines.")
+			"found races between "+say.Count(more, "more pair")+" of lines.")
 	}
 	return m
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"distlabs/labrpc/internal/say"
 	"distlabs/labrpc/simtest"
 )
 
@@ -47,7 +48,7 @@ func (s session) printNotes(l lab, all notes) {
 	for _, n := range all {
 		where := n.run
 		if len(n.tests) > 1 {
-			where += " and " + plural(len(n.tests)-1, "other test")
+			where += " and " + say.Count(len(n.tests)-1, "other test")
 		}
 		text := n.Text
 		if position.MatchString(text) { // otherwise the code need not be read

@@ -6,9 +6,9 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"strings"
 
 	"distlabs/labrpc/course"
+	"distlabs/labrpc/internal/say"
 	"distlabs/labrpc/lint"
 	"distlabs/labrpc/source"
 )
@@ -37,7 +37,7 @@ func lintLab(ctx context.Context, s session, args []string) error {
 	if bad.errors == 0 && bad.warnings > 0 {
 		costs = "; " + l.warningsCost(bad)
 	}
-	s.printf("%s: %s and %s%s\n", l.short(), plural(bad.errors, "error"), plural(bad.warnings, "warning"), costs)
+	s.printf("%s: %s and %s%s\n", l.short(), say.Count(bad.errors, "error"), say.Count(bad.warnings, "warning"), costs)
 	if bad.errors > 0 {
 		return errFailed
 	}
@@ -68,10 +68,7 @@ func (n lintCount) costs() string {
 	if rules == nil {
 		return "this kind of warning won't cost you points"
 	}
-	if last := len(rules) - 1; last > 1 {
-		rules = []string{strings.Join(rules[:last], ", "), rules[last]}
-	}
-	return strings.Join(rules, " and ") + " could make a hidden test fail, even if the public tests pass"
+	return say.Series(rules) + " could make a hidden test fail, even if the public tests pass"
 }
 
 // lintPrint lints the student's files in a lab and in the labs that it builds on, which are submitted together. It

@@ -42,7 +42,7 @@ func (j job) runForDiagram(ctx context.Context) (*outcome, error) {
 // lacksTrace reports whether a test failed without leaving a trace, although a second run could record one.
 func (o *outcome) lacksTrace() bool {
 	switch {
-	case o.passed || o.late || exists(filepath.Join(o.job.dir, simtest.TraceFile)):
+	case o.passed || o.late || files.Exists(filepath.Join(o.job.dir, simtest.TraceFile)):
 		return false
 	case o.rule == simtest.DataRace: // a diagram doesn't show a race
 		return false

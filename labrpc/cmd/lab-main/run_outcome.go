@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"distlabs/labrpc/cmd/support/testrun"
+	"distlabs/labrpc/files"
 	"distlabs/labrpc/simtest"
 	"distlabs/labrpc/stack"
 )
@@ -93,7 +94,7 @@ func (o *outcome) decide() {
 // readTraffic describes what the run did most, or returns "" if there is no trace.
 func (o *outcome) readTraffic() string {
 	path := filepath.Join(o.job.dir, testrun.TraceFile)
-	if !exists(path) {
+	if !files.Exists(path) {
 		path = filepath.Join(o.job.dir, simtest.TraceFile)
 	}
 	events, _ := readEnd(path, maxDrawnBytes) // the test may have no network

@@ -9,6 +9,8 @@ import (
 	"strings"
 	"sync"
 	"sync/atomic"
+
+	"distlabs/labrpc/internal/say"
 )
 
 // A round contains the results of some tests, each of which has run once.
@@ -64,7 +66,7 @@ func (s session) runAll(ctx context.Context, l lab, bin *binary, tests []string,
 	s.failures.tests = append(s.failures.tests, sum.all...)
 	if left := len(tests) - len(sum.all); errors.Is(err, errSpins) {
 		if left > 0 {
-			s.printf("%s not run, because %v\n", plural(left, "test"), err)
+			s.printf("%s not run, because %v\n", say.Count(left, "test"), err)
 		}
 		return sum, nil
 	}

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strconv"
 	"sync"
+
+	"distlabs/labrpc/internal/say"
 )
 
 const (
@@ -156,17 +158,17 @@ func (t *tally) print(s session, l lab) (failed bool) {
 		}
 		s.printf("%s: %s of %d runs failed\n", name, s.colour(colour, strconv.Itoa(c.failed)), c.ran)
 		for _, r := range c.rules {
-			s.printf("    %s in %s, first with -seed %d\n", r.rule, plural(r.times, "run"), *r.first.job.seed)
+			s.printf("    %s in %s, first with -seed %d\n", r.rule, say.Count(r.times, "run"), *r.first.job.seed)
 			s.failures.tests = append(s.failures.tests, r.first)
 		}
 		if c.skipped > 0 {
-			s.printf("    %s skipped, because %d runs hung\n", plural(c.skipped, "run"), c.stuck)
+			s.printf("    %s skipped, because %d runs hung\n", say.Count(c.skipped, "run"), c.stuck)
 		}
 	}
 	if all > 0 {
 		dir := l.shown(filepath.Join(l.out, "stress", l.name))
 		s.printEnd(s.lastScreen(screenOptions{}), func(s session) {
-			s.printf("%s: %s failed; the files are in %s\n", l.short(), plural(all, "run"), dir)
+			s.printf("%s: %s failed; the files are in %s\n", l.short(), say.Count(all, "run"), dir)
 		})
 		return true
 	}

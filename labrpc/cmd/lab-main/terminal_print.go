@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"distlabs/labrpc/internal/say"
 	"distlabs/labrpc/simtest"
 )
 
@@ -63,7 +64,7 @@ func (s session) colour(code, text string) string {
 	if !s.hasColours() {
 		return text
 	}
-	return "\x1b[" + code + "m" + text + "\x1b[0m"
+	return say.Paint(code, text)
 }
 
 // safe replaces control characters in the output of tests.

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"distlabs/labrpc/course"
+	"distlabs/labrpc/internal/say"
 )
 
 // A step of "lab test" prints a line for each failure, and adds one line to the summary. It returns errFailed if the
@@ -134,7 +135,7 @@ func (t *testCommand) findRaces(ctx context.Context) error {
 	case err != nil:
 		return err
 	case slow > 0:
-		t.summary.add("data races: none, but %s did not finish", plural(slow, "slow test"))
+		t.summary.add("data races: none, but %s did not finish", say.Count(slow, "slow test"))
 	default:
 		t.summary.add("data races: none")
 	}
@@ -146,11 +147,11 @@ func (t *testCommand) findRaces(ctx context.Context) error {
 func (t *testCommand) summariseFailedRerun(raced []*outcome, failed int) {
 	t.summary.passedRuns = "without the race detector"
 	if failed > 0 {
-		t.summary.add("with the race detector: %s failed", plural(failed, "test"))
+		t.summary.add("with the race detector: %s failed", say.Count(failed, "test"))
 		t.summary.add("The detector changes the timing of goroutines, which can expose an ordinary bug.")
 	}
 	if len(raced) > 0 {
-		t.summary.add("data races: reported in %s", plural(len(raced), "test"))
+		t.summary.add("data races: reported in %s", say.Count(len(raced), "test"))
 		if costs := t.lab.costOfRaces(raced); costs != "" && !t.lab.isProject() {
 			t.summary.add("%s", costs)
 		}

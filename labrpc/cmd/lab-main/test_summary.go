@@ -8,6 +8,7 @@ import (
 
 	"distlabs/labrpc/cmd/support/attempt"
 	"distlabs/labrpc/course"
+	"distlabs/labrpc/internal/say"
 	"distlabs/labrpc/simtest"
 )
 
@@ -48,9 +49,9 @@ func (t *testCommand) printSummary(passed bool) {
 	switch bad := t.findings; { // they may be far above
 	case bad.errors > 0:
 		t.printf("lint found %s (see above); the grader won't run this code, so it would get no points\n",
-			plural(bad.errors, "error"))
+			say.Count(bad.errors, "error"))
 	case bad.warnings > 0:
-		t.printf("lint found %s (see above); %s\n", plural(bad.warnings, "warning"),
+		t.printf("lint found %s (see above); %s\n", say.Count(bad.warnings, "warning"),
 			cmp.Or(explained(t.ran, bad.found), t.lab.warningsCost(bad)))
 	}
 	if !passed {

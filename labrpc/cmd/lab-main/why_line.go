@@ -238,7 +238,7 @@ func (c *explainer) commands(a *why.Answer) (lines []string) {
 	} else if foundNothing && tried > 0 && c.limit < longSearch {
 		lines = append(lines, c.searchLonger("search longer:", a.Statement.Place()))
 	}
-	if diagram := filepath.Join(c.folder(a), diagramFile); exists(diagram) {
+	if diagram := filepath.Join(c.folder(a), diagramFile); files.Exists(diagram) {
 		lines = append(lines, "diagram:      "+c.rel(diagram))
 	}
 	return lines

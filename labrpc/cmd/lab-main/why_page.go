@@ -143,7 +143,7 @@ func (c *explainer) writePage(part string, lines []leaveout.Statement) (*program
 			if a, ok := answers[name][i+1]; ok {
 				line.Answer = &a
 				line.Commands = c.commands(&a)
-				if diagram := filepath.Join(c.folder(&a), diagramFile); exists(diagram) {
+				if diagram := filepath.Join(c.folder(&a), diagramFile); files.Exists(diagram) {
 					line.Diagram = filepath.Base(c.folder(&a)) + "/" + diagramFile
 				}
 			}

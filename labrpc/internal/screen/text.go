@@ -5,6 +5,8 @@ import (
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"distlabs/labrpc/internal/say"
 )
 
 // The colours, as parameters of the terminal's escape sequence.
@@ -21,7 +23,7 @@ func (s Screen) paint(colour, text string) string {
 	if !s.Colour || text == "" {
 		return text
 	}
-	return "\x1b[" + colour + "m" + text + "\x1b[0m"
+	return say.Paint(colour, text)
 }
 
 // heightOf returns how many rows some lines take in a terminal with a width.
@@ -47,19 +49,12 @@ func (s Screen) wrap(first, next, text string, most int) []string {
 
 // wrap breaks a text between words into at most a number of rows, and cuts what does not fit.
 func wrap(text string, width, most int) (rows []string) {
-	row := ""
-	for word := range strings.SplitSeq(strings.TrimSpace(text), " ") {
-		switch {
-		case row == "":
-			row = word
-		case length(row)+1+length(word) > width && len(rows) < most-1:
-			rows = append(rows, cut(strings.TrimSpace(row), width))
-			row = word
-		default:
-			row += " " + word // an empty word keeps the spaces within a quoted value
-		}
+	var wrapper say.Wrapper
+	rows = strings.SplitN(wrapper.Wrap(strings.TrimSpace(text), width), "\n", max(1, most))
+	for i, row := range rows {
+		rows[i] = cut(strings.ReplaceAll(row, "\n", " "), width)
 	}
-	return append(rows, cut(row, width))
+	return rows
 }
 
 // longestWord is the length of a word that is cut rather than left out, in bytes.

@@ -19,6 +19,7 @@ import (
 	"time"
 
 	"distlabs/labrpc/explore"
+	"distlabs/labrpc/files"
 	"distlabs/labrpc/simtest"
 	"distlabs/labrpc/stack"
 )
@@ -141,7 +142,7 @@ func (p *Process) ask(q simtest.Request) (a Response, err error) {
 		most = slowRestarts
 	}
 	line, err := p.exchange(q)
-	for n := 0; n < most && errors.Is(err, io.EOF) && p.end() == explore.Interrupted && exists(q.Trials); n++ {
+	for n := 0; n < most && errors.Is(err, io.EOF) && p.end() == explore.Interrupted && files.Exists(q.Trials); n++ {
 		line, err = p.exchange(q)
 	}
 	if err == nil {
@@ -162,7 +163,7 @@ func (p *Process) ask(q simtest.Request) (a Response, err error) {
 		return a, err
 	}
 	a.Crash = p.record.crash()
-	if a.Crash == p.record.State && p.record.Exit == explore.Interrupted && exists(q.Trials) { // too often
+	if a.Crash == p.record.State && p.record.Exit == explore.Interrupted && files.Exists(q.Trials) { // too often
 		a.Crash = ""
 	}
 	switch {
@@ -329,11 +330,6 @@ func readJournal(path string) (seed uint64, steps []explore.Step) {
 		}
 		steps = append(steps, s)
 	}
-}
-
-func exists(path string) bool {
-	_, err := os.Stat(path)
-	return err == nil
 }
 
 // crash returns why the process has ended, or "" if the test or a user has ended it.

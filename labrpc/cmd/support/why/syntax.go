@@ -6,9 +6,9 @@ import (
 	"go/token"
 	"maps"
 	"slices"
-	"strings"
 
 	"distlabs/labrpc/cmd/support/leaveout"
+	"distlabs/labrpc/internal/say"
 	"distlabs/labrpc/source"
 )
 
@@ -57,25 +57,15 @@ func list(lines map[string][]int) string {
 		slices.Sort(lines[file])
 		numbers := slices.Compact(lines[file])
 		var texts []string
-		for _, n := range numbers[:min(mostLines, len(numbers))] {
+		for _, n := range numbers {
 			texts = append(texts, fmt.Sprint(n))
 		}
-		if more := len(numbers) - mostLines; more > 0 {
-			texts = append(texts, fmt.Sprintf("%d more", more))
-		}
+		texts = say.FirstFew(texts, mostLines, "%d more")
 		word := "lines"
 		if len(texts) == 1 {
 			word = "line"
 		}
-		all = append(all, fmt.Sprintf("%s %s of %s", word, and(texts), file))
+		all = append(all, fmt.Sprintf("%s %s of %s", word, say.Series(texts), file))
 	}
-	return and(all)
-}
-
-// and joins texts: "a, b and c".
-func and(texts []string) string {
-	if len(texts) < 2 {
-		return strings.Join(texts, "")
-	}
-	return strings.Join(texts[:len(texts)-1], ", ") + " and " + texts[len(texts)-1]
+	return say.Series(all)
 }

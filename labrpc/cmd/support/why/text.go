@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"distlabs/labrpc/explore"
+	"distlabs/labrpc/internal/say"
 	"distlabs/labrpc/simtest"
 )
 
@@ -23,7 +24,7 @@ func (a *Answer) Heading() string {
 	}
 	after := " in " + a.Test + ":"
 	if n := len(a.Story); a.Short() && n > 0 {
-		after = fmt.Sprintf(" after %s:", plural(n, "step"))
+		after = fmt.Sprintf(" after %s:", say.Count(n, "step"))
 	} else if a.Short() {
 		after = " at the start:"
 	}
@@ -44,15 +45,15 @@ func (a *Answer) unreached() string {
 		return fmt.Sprintf("%s. In a random schedule, your program violates %s with or without this line; see lab explore.",
 			text, a.Text)
 	case a.Tried.Schedules > 0:
-		text += ", and without it, no rule was violated in " + plural(a.Tried.Schedules, "random schedule")
+		text += ", and without it, no rule was violated in " + say.Count(a.Tried.Schedules, "random schedule")
 	}
 	return text + ". A hidden test may need it."
 }
 
 // nothing returns what was tried without finding a failure.
 func (a *Answer) nothing() string {
-	tests := plural(a.Tried.Tests, "run") + " of the public tests"
-	schedules := plural(a.Tried.Schedules, "random schedule")
+	tests := say.Count(a.Tried.Tests, "run") + " of the public tests"
+	schedules := say.Count(a.Tried.Schedules, "random schedule")
 	passed := tests + " and " + schedules + " passed"
 	switch {
 	case a.Tried.Tests == 0 && a.Tried.Schedules == 0:
@@ -67,7 +68,7 @@ func (a *Answer) nothing() string {
 		if passed != "" {
 			text += passed + ", but "
 		}
-		text += fmt.Sprintf("there was no time left for %s.", plural(a.Tried.Unfinished, "test"))
+		text += fmt.Sprintf("there was no time left for %s.", say.Count(a.Tried.Unfinished, "test"))
 		if a.Tried.Busy {
 			text += " The computer is busy with other work."
 		}
@@ -144,11 +145,4 @@ func (a *Answer) Margin() string {
 		return "panic"
 	}
 	return a.Failure.Rule
-}
-
-func plural(n int, what string) string {
-	if n == 1 {
-		return "1 " + what
-	}
-	return fmt.Sprintf("%d %ss", n, what)
 }

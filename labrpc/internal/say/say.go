@@ -1,0 +1,36 @@
+// Package say formats lists, colours and wraps text for the messages that students read.
+package say
+
+import (
+	"fmt"
+	"strings"
+)
+
+// Count returns a number with its noun: "1 time", "3 times".
+func Count(n int, noun string) string {
+	if n == 1 {
+		return "1 " + noun
+	}
+	return fmt.Sprintf("%d %ss", n, noun)
+}
+
+// Series joins items as in "a, b and c".
+func Series(items []string) string {
+	last := len(items) - 1
+	if last < 1 {
+		return strings.Join(items, "")
+	}
+	return strings.Join(items[:last], ", ") + " and " + items[last]
+}
+
+// FirstFew returns at most the given number of items. If it leaves some out, it adds an item that counts them in the
+// format rest, such as "%d more".
+func FirstFew(items []string, most int, rest string) []string {
+	if len(items) <= most {
+		return items
+	}
+	return append(items[:most:most], fmt.Sprintf(rest, len(items)-most))
+}
+
+// Paint colours a text for a terminal. The colour is the parameter of an escape sequence, such as "1;31" for bold red.
+func Paint(colour, text string) string { return "\x1b[" + colour + "m" + text + "\x1b[0m" }
