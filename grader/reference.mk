@@ -8,7 +8,7 @@ hidden_tests = $(call matching,$(top)/grader/hidden/$(LAB)/*_test.go,$1)
 ifneq ($(and $(LAB),$(SOLUTIONS)),)
 # The overlay adds the public tests to the hidden suite, but not the further tests or the student's own. If TEST matches
 # those too, both packages are tested.
-selected       = $(if $(filter replay,$@),^$(TEST)$$,$(tests))
+selected       = $(if $(filter replay,$@),^$(TEST)$$,$(typed.TEST))
 ungraded_tests = $(call matching,$(top)/$(LAB)/further_test.go $(top)/$(LAB)/own_test.go,$(selected))
 in_lab         = $(lab) $1 -overlay out/_overlay/$(LAB)/overlay.json
 in_suite       = $(if $(ungraded_tests),$(in_lab) && )$(in_lab) -package grader/hidden/$(LAB)
@@ -19,7 +19,7 @@ test stress replay: reference-overlay
 reference-overlay:
 	@$(go_at_top) run ./grader overlay -lab $(LAB) >/dev/null
 else ifneq ($(LAB),)
-only_hidden = $(if $(call matching,$(top)/$(LAB)/*_test.go,$(tests)),,$(call hidden_tests,$(tests)))
+only_hidden = $(if $(call matching,$(top)/$(LAB)/*_test.go,$(typed.TEST)),,$(call hidden_tests,$(typed.TEST)))
 $(foreach goal,$(filter test stress replay,$(goals)),$(if $(only_hidden),\
 	$(warning make $(goal) runs hidden tests only on the reference solution. Run: make $(goal) $(typed_settings) SOLUTIONS=1)))
 endif

@@ -34,19 +34,16 @@ $(foreach name,SOLUTIONS RACE PAUSES APPLIED,$(if $(filter $(no),$($(name))),$(e
 # warns you. If the row has the name with a "!", make stops instead. LABS stands for a list, and LAB for a single lab.
 # grader/input.mk has the rows for the staff's targets.
 uses.help   =
-uses.test   = LAB $(if $(LAB),PART $(call unless,RUN,TEST) RUN SEED RACE $(staff_options),!PART !TEST $(if $(SOLUTIONS),!SOLUTIONS))
-uses.stress = LAB $(if $(LAB),PART,!PART) $(call unless,RUN,TEST) RUN RUNS SEED RACE $(staff_options)
+uses.test   = LAB $(if $(LAB),PART TEST SEED RACE $(staff_options),!PART !TEST $(if $(SOLUTIONS),!SOLUTIONS))
+uses.stress = LAB $(if $(LAB),PART,!PART) TEST RUNS SEED RACE $(staff_options)
 uses.replay = LAB $(if $(LAB),,!PART) TEST RUNS SEED RACE $(staff_options)
 uses.show   = LAB $(if $(LAB),,!PART) TEST
 uses.lint   = LAB $(if $(LAB),,!PART)
 
-ours = LAB LABS PART PARTS TEST RUN RUNS SEED RACE SOLUTIONS
+ours = LAB LABS PART PARTS TEST RUNS SEED RACE SOLUTIONS
 
 # No target uses these likely slips, so they always get a message.
-misspelt = lab labs part parts test runs seed race solutions SEEDS SOLUTION
-
-# $(call unless,A,B) is B, unless A was typed and therefore takes its place.
-unless = $(if $(typed.$1),,$2)
+misspelt = lab labs part parts test runs seed race solutions RUN SEEDS SOLUTION
 
 # A target's advice ends the messages about its variables.
 needs_lab     = $(if $(LAB),,Its other variables need a lab$(comma) so add LAB=$(some_lab).)

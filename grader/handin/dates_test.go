@@ -33,7 +33,7 @@ func TestExtensions(t *testing.T) {
 		{Keys: []string{"cleo"}},
 		{Keys: []string{"dan"}},
 	}
-	unknown, uncertain, err := dates.Date(handIns, Teams(handIns))
+	unknown, uncertain, err := date(dates, handIns)
 	require.NoError(t, err)
 	require.Empty(t, uncertain)
 	require.Equal(t, deadline.Add(48*time.Hour), handIns[0].Deadline.UTC())
@@ -57,7 +57,7 @@ func TestExtensionOfOneOfTwo(t *testing.T) {
 		return HandIn{Student: "Wei Li", People: []people.Person{{Name: "Wei Li", Number: number}}}
 	}
 	handIns := []HandIn{wei("17"), wei("18")}
-	_, uncertain, err := dates.Date(handIns, Teams(handIns))
+	_, uncertain, err := date(dates, handIns)
 	require.NoError(t, err)
 	require.Len(t, uncertain, 1)
 	require.Contains(t, uncertain[0], "Wei Li (17); Wei Li (18)")
@@ -75,7 +75,7 @@ func TestDueDatesOfAnExport(t *testing.T) {
 		Extensions: extensions(t, "name,deadline\nAda,1 day\nBob,2 days\nCy,1 day\n"),
 	}
 	handIns := []HandIn{{Due: due, People: pair}, {Due: due}, {People: []people.Person{{Name: "Cy"}}}}
-	_, uncertain, err := dates.Date(handIns, Teams(handIns))
+	_, uncertain, err := date(dates, handIns)
 	require.NoError(t, err)
 	require.Equal(t, "2026-11-22 18:59 EST", handIns[0].Deadline.Format("2006-01-02 15:04 MST"))
 	require.True(t, handIns[1].Deadline.Equal(due))
@@ -95,7 +95,7 @@ func TestTimesOfAPair(t *testing.T) {
 			At:     time.Date(2026, 11, 21, 0, 0, 0, 0, time.UTC),
 			People: []people.Person{{Name: "Ada"}, {Name: "Bob"}},
 		}}
-		_, _, err := dates.Date(handIns, Teams(handIns))
+		_, _, err := date(dates, handIns)
 		require.NoError(t, err)
 		require.Equal(t, time.Date(2026, 11, 20, 12, 0, 0, 0, time.UTC), handIns[0].At.Truncate(time.Minute))
 	}
@@ -119,7 +119,7 @@ func TestExtensionsBeforeTheDeadline(t *testing.T) {
 			}
 			dates.Extensions = extensions(t, "student,deadline\n"+text+"\n")
 			handIns := []HandIn{{Keys: []string{"ada"}, Due: due}}
-			_, _, err := dates.Date(handIns, Teams(handIns))
+			_, _, err := date(dates, handIns)
 			if want == "" {
 				require.NoError(t, err, text)
 			} else {
@@ -144,7 +144,7 @@ func TestExtensionOfAStudentInTwoSubmissions(t *testing.T) {
 			Deadline:   "2026-11-30T23:59",
 			Extensions: extensions(t, "student,deadline\n"+student+",1 day\n"),
 		}
-		_, uncertain, err := dates.Date(handIns, Teams(handIns))
+		_, uncertain, err := date(dates, handIns)
 		require.NoError(t, err)
 		require.Empty(t, uncertain)
 		for i, day := range []int{1, 1, 30} {
@@ -169,9 +169,18 @@ func TestDatesThatCannotBeRead(t *testing.T) {
 		if tc.text != "" {
 			dates.Extensions = extensions(t, tc.text)
 		}
-		_, _, err := dates.Date(nil, nil)
+		_, _, err := date(dates, nil)
 		require.ErrorContains(t, err, tc.want)
 	}
-	_, _, err := (&Dates{BeforeDeadline: true}).Date([]HandIn{{}}, nil)
+	_, _, err := date(&Dates{BeforeDeadline: true}, []HandIn{{}})
 	require.ErrorContains(t, err, "-before-deadline needs -deadline")
+}
+
+// date applies the dates to a class without a roster, and returns the messages about the list's rows.
+func date(dates *Dates, handIns []HandIn) (unknown, uncertain []string, err error) {
+	d, err := dates.Apply(handIns, Teams(handIns), "the roster")
+	if err != nil {
+		return nil, nil, err
+	}
+	return d.Unknown, d.Uncertain, nil
 }

@@ -60,7 +60,7 @@ func TestPolicies(t *testing.T) {
 		{Proportional, "fbpppppppP", Broken, 8, 1},
 		{Proportional, "ffffffffff", Fail, 0, 0},
 	} {
-		ts := ScoreTest(Test{Name: "TestX", Points: 10, Policy: tc.policy}, Plan{Runs: 10}, runsThat(tc.runs), nil)
+		ts := scoreTest(Test{Name: "TestX", Points: 10, Policy: tc.policy}, Plan{Runs: 10}, runsThat(tc.runs), nil, false)
 		require.Equal(t, tc.want, ts.Verdict, "%v of %s", tc.policy, tc.runs)
 		require.Equal(t, tc.points, ts.Points, "%v of %s", tc.policy, tc.runs)
 		require.Equal(t, tc.withheld, ts.Withheld, "%v of %s", tc.policy, tc.runs)
@@ -74,7 +74,7 @@ func TestPolicies(t *testing.T) {
 // withheld and not lost.
 func TestMissingRunsOfUndecidedTests(t *testing.T) {
 	for runs, withheld := range map[string]int{"uu": 10, "puu": 10, "fuu": 0, "ss": 0} {
-		ts := ScoreTest(Test{Name: "TestX", Points: 10}, Plan{Runs: 10}, runsThat(runs), nil)
+		ts := scoreTest(Test{Name: "TestX", Points: 10}, Plan{Runs: 10}, runsThat(runs), nil, false)
 		require.Equal(t, []int{0, withheld}, []int{ts.Points, ts.Withheld}, "points and withheld points of %s", runs)
 	}
 }
@@ -95,7 +95,7 @@ func TestStoppedBeforeThePointsAreDecided(t *testing.T) {
 		{Threshold(20), "ppp", Pass},
 		{Proportional, "fpp", Skipped},
 	} {
-		ts := ScoreTest(Test{Name: "TestX", Points: 10, Policy: tc.policy}, Plan{Runs: 10}, runsThat(tc.runs), nil)
+		ts := scoreTest(Test{Name: "TestX", Points: 10, Policy: tc.policy}, Plan{Runs: 10}, runsThat(tc.runs), nil, false)
 		require.Equal(t, tc.want, ts.Verdict, "%v of %s", tc.policy, tc.runs)
 		require.Contains(t, ts.Remark, "stopped after 3 of 10 runs")
 		require.Zero(t, ts.AtLeast)
@@ -136,7 +136,7 @@ func TestSettledTestsAreNotRunOn(t *testing.T) {
 		}
 		require.Equal(t, tc.over, made, "%v of %s", tc.policy, tc.runs)
 		if tc.over < 10 {
-			require.Contains(t, ScoreTest(test, plan, all[:made], nil).Remark, "more runs could not change the score")
+			require.Contains(t, scoreTest(test, plan, all[:made], nil, false).Remark, "more runs could not change the score")
 		}
 		plan.All = true
 		require.False(t, slices.ContainsFunc([]int{1, 3, 9}, func(n int) bool { return plan.Over(test, all[:n]) }))

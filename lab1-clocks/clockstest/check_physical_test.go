@@ -126,7 +126,7 @@ func TestCheckExchange(t *testing.T) {
 		{"late", LateReply, exchange(101*ms, 0, 45*ms)},
 		{"late and ignored", "", failed},
 	} {
-		t.Run(x.name, func(t *testing.T) { requireRule(t, x.rule, CheckExchange(d, x.exchange)) })
+		t.Run(x.name, func(t *testing.T) { requireRule(t, x.rule, checkExchange(d, x.exchange, 0)) })
 	}
 
 	// A clock that loses 1 % measures 49.5 ms. The error of the estimate is 20.25 ms, and the
@@ -134,5 +134,5 @@ func TestCheckExchange(t *testing.T) {
 	d.Drift = 0.01
 	slow := exchange(50*ms, -20250*time.Microsecond, 20245*time.Microsecond)
 	slow.Estimate.RTT = 49500 * time.Microsecond
-	require.NoError(t, CheckExchange(d, slow))
+	require.NoError(t, checkExchange(d, slow, 0))
 }

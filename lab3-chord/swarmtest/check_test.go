@@ -23,7 +23,7 @@ type swarmStory struct {
 
 // tellSwarm returns the rule that the checker reports for a story, or "".
 func tellSwarm(t *testing.T, f func(s *swarmStory)) string {
-	meta, file := swarmtest.NewFile("film", 24)
+	meta, file := swarmtest.NewFile("film", 24, false)
 	held := map[labrpc.NodeID][][]byte{1: file, 2: file}
 	for p := labrpc.NodeID(3); p <= 9; p++ {
 		held[p] = nil

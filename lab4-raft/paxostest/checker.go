@@ -52,9 +52,7 @@ type checker struct {
 	numbers map[paxosapi.Number]*use
 }
 
-// NewChecker returns a checker of all safety rules.
-func NewChecker(b Bench) trace.Checker { return trace.CheckerFunc(newChecker(b).observe) }
-
+// newChecker returns a checker of all safety rules.
 func newChecker(b Bench) *checker {
 	j := &checker{
 		Bench:     b,

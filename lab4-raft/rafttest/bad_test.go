@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	"distlabs/labrpc"
-	"distlabs/labrpc/cmd/support/testcache"
 	"distlabs/labrpc/simtest"
 
 	"github.com/stretchr/testify/require"
@@ -23,7 +22,6 @@ func TestBadRaftsAreNamed(t *testing.T) {
 		t.Skip("takes seconds; make test-all runs it")
 	}
 	bin := filepath.Join(t.TempDir(), "bad.exe")
-	testcache.Packages(t, "./testdata/bad")
 	out, err := exec.Command("go", "test", "-c", "-vet=off", "-o", bin, "./testdata/bad").CombinedOutput()
 	require.NoError(t, err, string(out))
 	out, err = exec.Command(bin, "-test.run=TestGood").CombinedOutput()

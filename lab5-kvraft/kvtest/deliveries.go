@@ -9,7 +9,6 @@ import (
 	"distlabs/lab4-raft/raftapi"
 	"distlabs/lab5-kvraft/kvapi"
 	"distlabs/labrpc"
-	"distlabs/labrpc/course"
 	"distlabs/labrpc/trace"
 )
 
@@ -82,7 +81,7 @@ func (c *Cluster) blameRaft(wrong string) {
 	if wrong == "" {
 		return
 	}
-	next := "    Test it with: " + course.Command(".") + " test lab4-raft"
+	next := "    Test it with: go tool lab test lab4-raft"
 	if slices.ContainsFunc(c.Servers(), func(p labrpc.NodeID) bool { return c.readingsOf(p) != nil }) {
 		next = "    Only lab 5's tests call ReadIndex, so start there: its no-op must be saved and replicated like any " +
 			"other entry."

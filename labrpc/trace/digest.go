@@ -109,16 +109,6 @@ func (l *Log) WriteDigest(w io.Writer) error {
 	return nil
 }
 
-// CompareDigest returns the first difference between this run and the one whose
-// digest r contains.
-func (l *Log) CompareDigest(r io.Reader) (Difference, error) {
-	earlier, err := ReadDigest(r)
-	if err != nil {
-		return Difference{}, err
-	}
-	return l.digest.Compare(earlier), nil
-}
-
 // ReadDigest reads the output of [Log.WriteDigest].
 func ReadDigest(r io.Reader) (*Digest, error) {
 	br := bufio.NewReader(r)

@@ -26,6 +26,16 @@ func record(t *testing.T, n, differ int) *trace.Log {
 	return l
 }
 
+// digest writes a log's digest and reads it back.
+func digest(t *testing.T, l *trace.Log) *trace.Digest {
+	t.Helper()
+	var file bytes.Buffer
+	require.NoError(t, l.WriteDigest(&file))
+	d, err := trace.ReadDigest(&file)
+	require.NoError(t, err)
+	return d
+}
+
 func TestAReplaySaysWhereItDiverged(t *testing.T) {
 	const full = 1 << 18
 	cases := []struct {
@@ -53,20 +63,12 @@ func TestAReplaySaysWhereItDiverged(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
 			earlier, later := record(t, c.n, 0), record(t, c.m, c.differ)
-			var file bytes.Buffer
-			require.NoError(t, earlier.WriteDigest(&file))
-			diff, err := later.CompareDigest(&file)
-			require.NoError(t, err)
+			diff := digest(t, later).Compare(digest(t, earlier))
 			require.Equal(t, c.wantSame, diff.Same())
 			require.Equal(t, c.wantSame, earlier.Hash() == later.Hash())
 			require.Equal(t, c.want, diff.String())
 			require.Equal(t, c.inexact, diff.By > diff.After+1)
-
-			file.Reset()
-			require.NoError(t, later.WriteDigest(&file))
-			back, err := earlier.CompareDigest(&file)
-			require.NoError(t, err)
-			require.Equal(t, diff, back, "the other way round")
+			require.Equal(t, diff, digest(t, earlier).Compare(digest(t, later)), "the other way round")
 		})
 	}
 }

@@ -173,9 +173,7 @@ func TestHashSeesWhatAReplayMustRepeat(t *testing.T) {
 
 func TestStreamWritesTheRunAsItHappens(t *testing.T) {
 	var stream bytes.Buffer
-	l := trace.NewLog(trace.Header{Lab: "lab"}, trace.Options{Stream: &stream, Keep: 1, PayloadMax: 10})
-	l.NameNode(1, "b")
-	require.Zero(t, stream.Len(), "the header waits for the nodes' names")
+	l := trace.NewLog(trace.Header{Lab: "lab", Nodes: []string{"", "b"}}, trace.Options{Stream: &stream, Keep: 1, PayloadMax: 10})
 	for i := range 500 {
 		add(t, l, trace.Event{Kind: trace.Send, Node: 0, To: 1, Payload: plain("a payload too long")})
 		require.Equal(t, i+2, strings.Count(stream.String(), "\n"), "whole lines, at once")

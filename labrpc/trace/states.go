@@ -2,15 +2,8 @@ package trace
 
 import "strings"
 
-// StatesAt returns the states of the nodes after the event with the given ID: a
-// value for each node and key. A crash removes the states of a node. Nodes without
-// states are missing. Only the given events are considered.
-func StatesAt(events []Event, id int64) map[int]map[string]string {
-	states, _ := nodesAt(events, id)
-	return states
-}
-
-// nodesAt returns the states of the nodes, and which nodes are down.
+// nodesAt returns the states of the nodes after the event with the given ID, and which nodes are down. A crash removes
+// the states of a node. Nodes without states are missing.
 func nodesAt(events []Event, id int64) (states map[int]map[string]string, down map[int]bool) {
 	states, down = make(map[int]map[string]string), make(map[int]bool)
 	for i := range events {

@@ -1,0 +1,3 @@
+package swarmtest
+
+var NewFile = newFile
