@@ -99,7 +99,7 @@ func TestTheTableIsTheSuite(t *testing.T) {
 	require.ElementsMatch(t, onDisk, inTable, "each hidden suite has a row in the table")
 	folders, err := labcourse.Labs(course.Root)
 	require.NoError(t, err)
-	require.Equal(t, folders, inTable, "the folders of the labs, which are the students' list of labs")
+	require.ElementsMatch(t, folders, inTable, "the folders of the labs, which are the students' list of labs")
 }
 
 // The reference of each lab passes one plain run of each test, and the stubs fail each test with a message. make test
@@ -287,7 +287,9 @@ func TestEachMissingFileIsItsStub(t *testing.T) {
 		require.NoError(t, err)
 		for missing := range stubs {
 			files := maps.Clone(stubs)
-			delete(files, missing)
+			if delete(files, missing); len(files) == 0 {
+				continue // the lab has only one stub, and an empty folder is not a submission
+			}
 			dir := t.TempDir()
 			require.NoError(t, disk.ReplaceAll(dir, files))
 			sub, err := course.Read(handin.At(dir), lab)

@@ -24,19 +24,19 @@
 //
 // The labs, their tests and their points are in labs.go. Package labcheck takes the reference, mutants and variants
 // of a lab through the steps from build to check, to prove that its tests are right. An instructor adapts the labs
-// in course.yaml (package settings).
+// in course.yaml (package settings), and adds labs in new files (own_labs.go).
 //
 // docs/maintainers/architecture.md explains the design, and where each kind of change belongs.
 package main
 
 import (
-	_ "embed"
+	"embed"
 
 	"distlabs/grader/internal/cli"
 )
 
-//go:embed labs.go
-var labsFile []byte
+//go:embed lab[s0-9]*.go
+var tableFiles embed.FS
 
 // commit is set by make install.
 var commit string
@@ -45,12 +45,12 @@ func main() {
 	program().Main()
 }
 
-// program returns the grader with the labs in labs.go.
+// program returns the grader with the table of labs.
 func program() *cli.Program {
 	return &cli.Program{
-		Labs:     labs,
-		Limits:   defaultLimits,
-		LabsFile: labsFile,
-		Commit:   commit,
+		Labs:       labs,
+		Limits:     defaultLimits,
+		TableFiles: tableFiles,
+		Commit:     commit,
 	}
 }

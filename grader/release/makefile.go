@@ -3,7 +3,6 @@ package release
 import (
 	"fmt"
 	"regexp"
-	"slices"
 	"strings"
 )
 
@@ -14,8 +13,15 @@ const staffLine = "-include grader/staff.mk"
 // inputChecks is the file that the Makefile includes to check its command line. Older commits don't have it.
 const inputChecks = "labrpc/input.mk"
 
-// inLabHelp begins the line of make help that holds only for labs with their own Makefile.
-const inLabHelp = "#\tIn a lab's folder,"
+// labMakefile is the Makefile of a lab that doesn't have its own. The README promises one in every lab's folder.
+const labMakefile = `# In this folder, make test PART=… is the same as make test LAB=… PART=… in the course's top folder.
+# This file belongs to the course. Do not submit it.
+
+LAB = %s
+top = ..
+$(info The commands and paths below are for the course's top folder (cd ..).)
+include ../Makefile
+`
 
 const noLab = `ifeq ($(LAB),)
 test stress replay show lint:
@@ -30,7 +36,7 @@ var (
 	examplePart = regexp.MustCompile(`\d+[A-Z]\b`)
 )
 
-// makefile adds the students' part of the Makefile, the file that it includes, and the Makefile of each lab that has one.
+// makefile adds the students' part of the Makefile, the file that it includes, and a Makefile for each lab.
 func (r *Release) makefile() error {
 	body, _, found := strings.Cut(string(r.course.Tree["Makefile"]), "\n"+staffLine+"\n")
 	if !found {
@@ -43,8 +49,8 @@ func (r *Release) makefile() error {
 	}
 	for _, lab := range r.labs {
 		name := lab.Dir + "/Makefile"
-		if text, ok := r.course.Tree[name]; ok {
-			r.Files[name] = text
+		if r.Files[name] = r.course.Tree[name]; r.Files[name] == nil {
+			r.Files[name] = fmt.Appendf(nil, labMakefile, lab.Dir)
 		}
 	}
 	return nil
@@ -53,12 +59,8 @@ func (r *Release) makefile() error {
 // studentsRules removes a makefile's lines about the grader. Its examples get the lab and the part with which students begin.
 func (r *Release) studentsRules(body string) string {
 	lab, part := r.start()
-	lacksMakefile := slices.ContainsFunc(r.labs, func(l Lab) bool { return !r.course.hasMakefile(l.Dir) })
 	var kept []string
 	for line := range strings.SplitSeq(body, "\n") {
-		if lacksMakefile && strings.HasPrefix(line, inLabHelp) {
-			continue
-		}
 		if strings.HasPrefix(line, "#") {
 			line = exampleLab.ReplaceAllString(line, "LAB="+lab)
 			line = examplePart.ReplaceAllString(line, part)
@@ -71,6 +73,3 @@ func (r *Release) studentsRules(body string) string {
 	}
 	return strings.Join(kept, "\n")
 }
-
-// hasMakefile reports whether the lab in the folder dir has its own Makefile, which is optional.
-func (c *Course) hasMakefile(dir string) bool { return c.Tree[dir+"/Makefile"] != nil }

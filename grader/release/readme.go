@@ -50,7 +50,6 @@ type readmeData struct {
 	OnSite    bool   // the page is the first one of the web site
 
 	HasSplitLab bool // a lab with a late penalty in points has several deadlines
-	HasMakefile bool // make works in the folder of the first lab
 }
 
 // A labRow is a row in the README's table of labs.
@@ -161,7 +160,6 @@ func (r *Release) readmeText(onSite bool) ([]byte, error) {
 	data := readmeData{Version: r.Version, Go: goadvice.Version(), Late: r.lateRules(), OnSite: onSite}
 	data.Name, data.Contact = r.course.nameAndContact()
 	data.First, data.Part = r.start()
-	data.HasMakefile = r.course.hasMakefile(data.First)
 	data.Schedule = r.course.Settings.Schedule(r.labs...)
 	data.Lessons = r.lessons()
 	if r.Files[modelsPage] != nil {

@@ -4,7 +4,7 @@
 //	found, err := changes.Compare(changes.Commit{Files: released}, changes.Commit{Files: today}, nil)
 //
 // It reads the files and compiles nothing. Comments and formatting do not count. A test has changed if its
-// function, a helper in the test files that it uses, or its entry in labs.go has changed. A rule has changed
+// function, a helper in the test files that it uses, or its entry in the table has changed. A rule has changed
 // if its statement or a function that names it has changed. Other changes in the packages that the tests
 // import, directly or not, are listed by declaration.
 package changes
@@ -198,13 +198,13 @@ func (l *Lab) comparePolicies(before, now *side) {
 		}
 	}
 	for _, field := range edited {
-		l.add("%s has changed in labs.go", field)
+		l.add("%s has changed in %s", field, now.table.files[l.Dir])
 	}
 }
 
 func (s *side) valueOf(p settings.Policy, lab string) string {
 	if !p.IsStated(s.Settings, lab) && slices.Contains(s.table.unknown[lab], p.Field) {
-		return "set in labs.go"
+		return "set in " + s.table.files[lab]
 	}
 	return p.Value(s.labs[lab])
 }

@@ -111,6 +111,35 @@ func TestWhatHasChanged(t *testing.T) {
 	}
 }
 
+// An instructor's lab is in its own file, which may use the declarations in labs.go.
+func TestOwnLab(t *testing.T) {
+	own := sample + `
+-- grader/lab6-own.go --
+package main
+
+func init() {
+	addLab(marks.Lab{
+		Dir: "lab6-own", RaceCost: raceCost,
+		Parts: []marks.Part{{Name: "6A", Tests: []marks.Test{{Name: "TestOwn6A", Points: 7}}}},
+	})
+}
+-- grader/course.yaml --
+labs: {lab1-a: {}, lab6-own: {}}
+`
+	for _, tc := range []struct{ before, want string }{
+		{sample, "the lab was added"},
+		{own, ""},
+		{strings.Replace(own, "Points: 7", "Points: 5", 1),
+			"part 6A: 7 points, before 5 points\ntest changed: TestOwn6A, weight only: now 7, was 5"},
+		{strings.Replace(own, "raceCost = 20", "raceCost = 30", 1), "RaceCost has changed in lab6-own.go"},
+	} {
+		found, err := Compare(commitOf(tc.before), commitOf(own), nil)
+		require.NoError(t, err)
+		require.Equal(t, "lab6-own", found.Labs[1].Dir)
+		require.Equal(t, tc.want, strings.Join(found.Labs[1].Lines, "\n"))
+	}
+}
+
 func TestChangedPolicies(t *testing.T) {
 	course := strings.Replace(sample, "RaceCost:", `On: []string{"lab0"}, Counts: marks.Better, RaceCost:`, 1) +
 		"-- grader/course.yaml --\nname: x\n"

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
@@ -17,7 +18,7 @@ import (
 	"distlabs/labrpc/course"
 )
 
-// openCourse returns the course of a command. It prints a warning if the course's labs.go differs from
+// openCourse returns the course of a command. It prints a warning if the course's table of labs differs from
 // the one that this program was built with.
 func (p *Program) openCourse(named string) (*trial.Course, error) {
 	program, err := os.Executable()
@@ -28,10 +29,9 @@ func (p *Program) openCourse(named string) (*trial.Course, error) {
 	if err != nil {
 		return nil, err
 	}
-	if !p.sameTable(root) {
+	if file := p.changedTableFile(root); file != "" {
 		fmt.Fprintf(os.Stderr, "grader: %s has changed since this program was built, so the program is still using "+
-			"the old points, tests and limits. Run make install in the course folder, or use go run ./grader.\n",
-			filepath.Join(root, "grader", "labs.go"))
+			"the old points, tests and limits. Run make install in the course folder, or use go run ./grader.\n", file)
 	}
 	return p.courseIn(root)
 }
@@ -70,11 +70,25 @@ func isCourse(dir string) bool {
 	return err == nil && modfile.ModulePath(mod) == "distlabs" && disk.Exists(filepath.Join(dir, "grader"))
 }
 
-// sameTable reports whether this program was built with the course's labs.go. It also returns true if the course
-// lacks that file, as in an autograder.
-func (p *Program) sameTable(root string) bool {
-	text, err := os.ReadFile(filepath.Join(root, "grader", "labs.go"))
-	return err != nil || bytes.Equal(text, p.LabsFile)
+// changedTableFile returns the path of a file in the course's table of labs that was added, edited or removed since this
+// program was built, or "". A course without labs.go, as in an autograder, has no table to compare.
+func (p *Program) changedTableFile(root string) string {
+	dir := filepath.Join(root, "grader")
+	if !disk.Exists(filepath.Join(dir, "labs.go")) {
+		return ""
+	}
+	onDisk := os.DirFS(dir)
+	for _, files := range []fs.FS{onDisk, p.TableFiles} {
+		names, _ := fs.Glob(files, "*.go") // the pattern is valid
+		for _, name := range slices.DeleteFunc(names, func(name string) bool { return !marks.IsTableFile(name) }) {
+			built, _ := fs.ReadFile(p.TableFiles, name) // a missing file is empty, and so it differs
+			now, _ := fs.ReadFile(onDisk, name)
+			if !bytes.Equal(built, now) {
+				return filepath.Join(dir, name)
+			}
+		}
+	}
+	return ""
 }
 
 // courseIn returns the course in a folder.

@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 	"slices"
 	"testing"
+	"testing/fstest"
 
 	"github.com/stretchr/testify/require"
 
@@ -78,13 +79,23 @@ func TestWhereTheCourseIs(t *testing.T) {
 func TestAnotherTableOfLabs(t *testing.T) {
 	top := coursesIn(t)
 	root := filepath.Join(top, "checkout")
-	program := &Program{LabsFile: []byte("package main\n\nvar labs []marks.Lab\n")}
-	require.True(t, program.sameTable(root), "an autograder's course has no table")
-	at := filepath.Join(root, "grader", "labs.go")
-	require.NoError(t, os.WriteFile(at, program.LabsFile, 0o644))
-	require.True(t, program.sameTable(root))
-	require.NoError(t, os.WriteFile(at, []byte("package main\n"), 0o644))
-	require.False(t, program.sameTable(root))
+	built := fstest.MapFS{"labs.go": {Data: []byte("ours")}, "lab6-own.go": {Data: []byte("theirs")}}
+	program := &Program{TableFiles: built}
+	require.Empty(t, program.changedTableFile(root), "an autograder's course has no table")
+	write := func(name, text string) string {
+		file := filepath.Join(root, "grader", name)
+		require.NoError(t, os.WriteFile(file, []byte(text), 0o644))
+		return file
+	}
+	write("labs.go", "ours")
+	require.Equal(t, filepath.Join(root, "grader", "lab6-own.go"), program.changedTableFile(root), "removed")
+	write("lab6-own.go", "theirs")
+	write("labs_test.go", "not in the table")
+	require.Empty(t, program.changedTableFile(root))
+	for _, name := range []string{"labs.go", "lab7-new.go", "lab6-own.go"} {
+		file := write(name, "edited")
+		require.Equal(t, file, program.changedTableFile(root))
+	}
 }
 
 // Temporary files are in out only if the command runs in the course's folder.

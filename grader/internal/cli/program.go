@@ -11,6 +11,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io/fs"
 	"os"
 	"os/signal"
 	"syscall"
@@ -22,10 +23,10 @@ import (
 
 // A Program holds the values that package main compiles into the grader.
 type Program struct {
-	Labs     []marks.Lab    // the table of labs
-	Limits   sandbox.Limits // the usual limits of a run, which determine the default of -jobs
-	LabsFile []byte         // the text of labs.go, to detect a course whose table differs
-	Commit   string         // the commit that make install has built, or ""
+	Labs       []marks.Lab    // the table of labs
+	Limits     sandbox.Limits // the usual limits of a run, which determine the default of -jobs
+	TableFiles fs.FS          // the source files of Labs, to detect a course whose table differs
+	Commit     string         // the commit that make install has built, or ""
 }
 
 // Main runs the command that os.Args selects. If the command fails, Main prints the error and exits.

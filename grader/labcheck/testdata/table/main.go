@@ -1,4 +1,4 @@
-// This program prints the table of labs. Its tests add the file grader/labs.go, whose package
+// This program prints the table of labs. Its tests add grader/labs.go and the other files of the table, whose package
 // cannot be imported.
 package main
 
