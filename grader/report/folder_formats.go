@@ -41,6 +41,7 @@ type classFormat struct {
 var classFormats = []classFormat{
 	{Name: "grades.csv", What: "for scripts", write: writeGrades},
 	{Name: "grades-excel.csv", What: "for Excel", write: writeExcel},
+	{Name: "tests.csv", What: "each test, for scripts", write: writeTests},
 	{Name: "junit.xml", What: "JUnit", write: writeClassJUnit},
 }
 

@@ -162,6 +162,7 @@ func (r *Record) rememberSubmitted(next Gradebook) {
 func (s *Student) identify(row people.Row) {
 	p, _ := row.Student(s.team())
 	s.Person = p.Merge(s.Person)
+	s.Section = cmp.Or(row.Section, s.Section)
 	if row.Name != "" && row.Who == "" {
 		s.Name = row.Name
 	}
