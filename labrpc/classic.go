@@ -147,7 +147,7 @@ func (n *Network) AddServer(name any, server *Server) {
 		} else {
 			nd = n.addNode(name, fmt.Sprint(name))
 		}
-		n.begin(nd).acceptsRequests = true
+		n.begin(nd).isStarted = true
 		nd.server = server
 		publish(unsafe.Pointer(&server.sync)) // so that handlers see the labels of the incarnation
 		if nd.startCount > 1 {

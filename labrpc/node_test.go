@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"regexp"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -71,6 +72,53 @@ func TestMessageToAStartingMachineIsLost(t *testing.T) {
 		require.Len(w, d.asked(), 1)
 	})
 	require.Equal(t, 1, seen.count(trace.Drop))
+}
+
+// A constructor may serve its value before the test serves the node's other ones. Requests for those are lost meanwhile.
+func TestServiceThatIsServedLaterIsNotUnknown(t *testing.T) {
+	simtest.Run(t, simtest.Options{Nodes: 2, CallTimeout: 100 * time.Millisecond}, func(w *simtest.World) {
+		go w.Net().Start(1, func(env *labrpc.Env) {
+			env.Serve(new(killCounter))
+			time.Sleep(time.Second)
+			env.Serve(&desk{w: w})
+		})
+		w.Sleep(time.Millisecond)
+		server := w.Net().Ends(0)[1]
+		require.False(w, server.Call("desk.Ask", &Slip{1}, new(Slip)))
+		w.Sleep(time.Second)
+		require.True(w, server.Call("desk.Ask", &Slip{2}, new(Slip)))
+	})
+}
+
+type killCounter struct{ calls atomic.Int64 }
+
+func (k *killCounter) Kill() { k.calls.Add(1) }
+
+// An uncomparable is a service on which == would panic.
+type uncomparable []*killCounter
+
+func (u uncomparable) Kill() { u[0].Kill() }
+
+func TestValueThatIsServedTwiceIsKilledOnce(t *testing.T) {
+	var twice, sameType, killedBetween, inSlice killCounter
+	simtest.Run(t, simtest.Options{Nodes: 2}, func(w *simtest.World) {
+		w.Net().Start(0, func(env *labrpc.Env) {
+			env.Serve(uncomparable{&inSlice})
+			env.Serve(uncomparable{new(killCounter)})
+			env.Serve(&twice)
+			env.Serve(&sameType)
+			env.Among(1).Serve(&twice)
+		})
+		w.Net().Crash(0)
+		w.Net().Start(1, func(env *labrpc.Env) {
+			env.Serve(&killedBetween)
+			w.Net().KillService(1, &killedBetween)
+			env.Serve(&killedBetween)
+		})
+	})
+	for i, k := range []*killCounter{&twice, &sameType, &killedBetween, &inSlice} {
+		require.EqualValues(t, 1, k.calls.Load(), "service %d", i)
+	}
 }
 
 // An applied command is recorded with a copy of its value. What an old incarnation
