@@ -13,10 +13,10 @@ import (
 // events have other times, so one run does not show which pause matters. Therefore the test runs
 // again with new pauses at fewer and fewer places.
 
-// The search ends after suspectsTime of real time. It ends earlier if at most fewSuspects places remain, and
+// The search ends after suspectsTime of processor time. It ends earlier if at most fewSuspects places remain, and
 // the test has passed suspectTries times with only some of them. A failure shows at most mostSuspects places.
 const (
-	suspectsTime = 15 * time.Second
+	suspectsTime = 8 * time.Second
 	fewSuspects  = 3
 	suspectTries = 6
 	mostSuspects = 8
@@ -29,7 +29,7 @@ func (x *test) suspects(seed uint64, r *run) (found *run, ended bool) {
 	defer func() { x.stops = nil }()
 	random := rand.New(rand.NewPCG(seed, 0))
 	var groups [][]string // of places that have not been tried yet
-	for began, tries := time.Now(), 0; time.Since(began) < suspectsTime; tries++ {
+	for began, tries := ProcessorTime(), 0; ProcessorTime()-began < suspectsTime; tries++ {
 		if len(groups) == 0 {
 			var places []string
 			for _, pause := range r.lastPauses() {

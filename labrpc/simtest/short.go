@@ -13,7 +13,7 @@ import (
 
 var shrinkFlag = flag.Int("sim.shrink", 0,
 	"after a rule is violated, search for a short run that also violates it; `cost` is the maximum number of events "+
-		"to simulate (0 disables the search)")
+		"to simulate (0 disables the search; -1 also leaves generated runs unshortened)")
 
 // ShortBudget is the cost of the search after a failed test, in events. The students' commands and the grader use the
 // same budget, so that they find the same runs, on every machine. It takes at most about two seconds of processor time.
@@ -30,7 +30,7 @@ func (f *Failure) Repeatable() bool {
 // shorten adds a short run to the failure of r.
 func (x *test) shorten(r *run) {
 	f := r.result.Failure
-	if *shrinkFlag == 0 || *realFlag || f == nil || !f.Repeatable() || x.opt.Explore == nil {
+	if *shrinkFlag <= 0 || *realFlag || f == nil || !f.Repeatable() || x.opt.Explore == nil {
 		return
 	}
 	if r.files != nil && r.files.taken {

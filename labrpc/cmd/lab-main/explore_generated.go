@@ -70,7 +70,7 @@ func (g *generation) search(ctx context.Context, seed *uint64, limit time.Durati
 	running, stop := context.WithTimeout(ctx, limit)
 	defer stop()
 	for began := time.Now(); len(g.tests) > 0; {
-		failed, err := g.round(ctx, first) // it ends after the limit, because a process may be shortening a failure
+		failed, err := g.round(ctx, first) // it may end after the limit, so that no failure is lost
 		if failed != nil {
 			err = g.show(ctx, failed)
 		} else if running.Err() != nil {
@@ -93,7 +93,14 @@ func (g *generation) round(ctx context.Context, first uint64) (failed *batch, er
 		for n := range generatedSeeds {
 			b.seeds = append(b.seeds, first+uint64(i/len(g.tests)*generatedSeeds+n))
 		}
-		tests := testrun.Tests{Tests: []string{b.test}, Seeds: b.seeds, Limit: time.Minute, First: true, Diagram: true}
+		tests := testrun.Tests{
+			Tests:   []string{b.test},
+			Seeds:   b.seeds,
+			Limit:   time.Minute,
+			First:   true,
+			Long:    true,
+			Diagram: true,
+		}
 		b.record, err = testrun.Binary{Path: g.bin.path, Dir: g.bin.dir, Env: g.bin.env}.Test(ctx, tests)
 		return b, err
 	}

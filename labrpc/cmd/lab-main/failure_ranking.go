@@ -105,7 +105,7 @@ func (o *outcome) vagueness() int {
 	case o.panicked(), o.rule == simtest.DataRace, f.Cause == simtest.Misuse,
 		f.Cause == simtest.Refused, f.Cause == simtest.Stalled, f.Rule == simtest.EndlessLoop:
 		return 0 // it names the line
-	case f.Cause == simtest.Violation && o.hasPauses():
+	case f.Cause == simtest.Violation && hasPauses(o.job.test):
 		return 3 // its screen quotes the pauses, which are beside the point if a run without them fails too
 	case f.Cause == simtest.Violation && (!f.Liveness || o.at() <= fewEvents):
 		return 1
@@ -115,8 +115,8 @@ func (o *outcome) vagueness() int {
 	return 4
 }
 
-// hasPauses reports whether the test pauses the student's goroutines between critical sections.
-func (o *outcome) hasPauses() bool { return strings.Contains(o.job.test, "WithPauses") }
+// hasPauses reports whether a test pauses the student's goroutines between critical sections.
+func hasPauses(test string) bool { return strings.Contains(test, "WithPauses") }
 
 // at returns the number of events before the failure.
 func (o *outcome) at() int64 {

@@ -32,11 +32,17 @@ func (j job) runForDiagram(ctx context.Context) (*outcome, error) {
 		first.remarks = append(first.remarks, notRepeated(again))
 		return first, nil
 	}
-	if err := files.RemoveAll(j.dir); err != nil {
-		return nil, err
+	return again, again.moveTo(j.dir)
+}
+
+// moveTo replaces a folder with the outcome's folder.
+func (o *outcome) moveTo(dir string) error {
+	if err := files.RemoveAll(dir); err != nil {
+		return err
 	}
-	again.job.dir = j.dir
-	return again, files.Rename(traced.dir, j.dir)
+	from := o.job.dir
+	o.job.dir = dir
+	return files.Rename(from, dir)
 }
 
 // lacksTrace reports whether a test failed without leaving a trace, although a second run could record one.
@@ -58,11 +64,13 @@ func (o *outcome) repeats(first *outcome) bool {
 	case o.passed || o.late || first.race && !o.race:
 		return false
 	case first.panicked() && o.panicked():
-		wasShortened := o.Story != nil || o.failure().Generated // the short run may panic at another line
-		return wasShortened || o.like(first)
+		return o.isGenerated() || o.like(first) // a short run may panic at another line
 	}
 	return o.rule == first.rule
 }
+
+// isGenerated reports whether a generated run has failed.
+func (o *outcome) isGenerated() bool { return o.Story != nil || o.failure().Generated }
 
 // notRepeated explains why a failure has no diagram.
 func notRepeated(again *outcome) string {

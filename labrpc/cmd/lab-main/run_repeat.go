@@ -36,6 +36,7 @@ func (j job) repeat(ctx context.Context, seen *testrun.Record, seeds []uint64) (
 			return nil, nil
 		}
 		if failed != nil {
+			failed = failed.shortened()
 			failed.remarks = append(failed.remarks, fmt.Sprintf("When rerun with the same seed, the test %s.", t))
 			return failed, nil
 		}

@@ -50,6 +50,9 @@ func (s session) runAll(ctx context.Context, l lab, bin *binary, tests []string,
 		if res.spins() && !o.passedBefore && !s.ci {
 			stop(errSpins)
 		}
+		if isFirstFailure := !res.passed && sum.passed+sum.skipped == len(sum.all); isFirstFailure {
+			res = res.shortened() // it will probably be on the last screen, so its line should name the same rule
+		}
 		sum.all = append(sum.all, res)
 		switch {
 		case res.skipped:

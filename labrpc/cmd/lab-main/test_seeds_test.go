@@ -25,3 +25,19 @@ func TestPlanSeries(t *testing.T) {
 	want := []series{{test: "TestSlow", seeds: 5}, {test: "TestQuick", seeds: maxSeeds}, {test: "TestHuge", seeds: 1}}
 	require.Equal(t, want, planSeries(ran, 1200*ms))
 }
+
+func TestGeneratedTestsHaveTheirOwnTime(t *testing.T) {
+	ran := []*outcome{
+		ranFor("TestSlow", 100*time.Millisecond),
+		ranFor("TestFurtherGenerated4A", 500*time.Millisecond),
+		ranFor("TestFurtherGenerated4B", generatedTime/3),
+		ranFor("TestFurtherGeneratedWithPauses4A", 500*time.Millisecond),
+	}
+	want := []series{
+		{test: "TestSlow", seeds: 5},
+		{test: "TestFurtherGenerated4A", seeds: maxSeeds},
+		{test: "TestFurtherGenerated4B", seeds: 3},
+		{test: "TestFurtherGeneratedWithPauses4A", seeds: 1},
+	}
+	require.Equal(t, want, planSeries(ran, time.Second))
+}

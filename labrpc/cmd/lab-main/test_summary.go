@@ -18,6 +18,7 @@ type summary struct {
 	further  *round   // the remaining further tests; nil if they did not run to the end
 	lines    []string // the results of the other steps
 	searched bool     // the nodes of the tests can follow schedules
+	cutShort []series // the generated tests that were too slow for all of their seeds
 
 	// passedRuns describes the runs of first and further if a later step failed: "without the race detector".
 	passedRuns string
@@ -126,6 +127,9 @@ func (t *testCommand) printNext() {
 	flags := l.flags()
 	if t.choice.part != "" {
 		flags = " -part " + t.choice.part + flags
+	}
+	for _, s := range t.summary.cutShort {
+		t.printf("Your program is slow, so %s ran with only %d of its %d other seeds.\n", s.test, s.passed(), maxSeeds)
 	}
 	t.printf("%sTo look for rare bugs:\n", reason)
 	t.printf("    try more seeds:  %s stress %s%s\n", l.self, l.name, flags)

@@ -40,6 +40,7 @@ type Tests struct {
 	RealTime bool   // in real time instead of virtual time
 	All      bool   // continue after a rule is violated, and record all violations
 	First    bool   // the process ends after the first test that fails
+	Long     bool   // a generated run that fails isn't shortened
 	Budget   string // the limits of each run, for the flag -sim.budget; "" keeps the test's limits
 
 	// For programs whose statements can be switched off (package leaveout).
@@ -206,6 +207,7 @@ func (t Tests) args(row, scratch string) []string {
 	// At the limit, the process prints all goroutines.
 	add(t.Files != "", "-test.timeout", t.Limit.String(), "-test.artifacts", "-test.outputdir", t.Files)
 	add(t.Budget != "", "-sim.budget", t.Budget)
+	add(t.Long, "-sim.shrink=-1")
 	add(t.First, "-test.failfast")
 	add(t.Seeds != nil, "-sim.seed", join(t.Seeds))
 	add(t.RealTime, "-sim.realtime")
