@@ -2,7 +2,9 @@ package labcheck
 
 import (
 	"fmt"
+	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -42,9 +44,20 @@ func TestCostlyStudentsFindMutants(t *testing.T) {
 				programs[m.Name], err = m.Apply(reference)
 				require.NoError(t, err)
 			}
+			ungraded := ungradedMutants(t, lab)
+			for _, r := range ungraded {
+				programs[r.Name], err = r.Apply(reference)
+				require.NoError(t, err)
+			}
 			logHiddenOnly(t, lab, mutants)
 			binaryOf := buildForStudents(t, course, lab, reference, programs)
 
+			for _, r := range ungraded {
+				t.Run(r.Name, func(t *testing.T) {
+					failure := firstFailure(t, binaryOf(t, r.Name, false), r.List("caught-by"), nil)
+					require.Contains(t, failure, "("+r.Head["breaks"]+")")
+				})
+			}
 			for _, m := range mutants {
 				t.Run(m.Name, func(t *testing.T) {
 					// Without the detector, a data race shows only if two processors happen to be free.
@@ -89,6 +102,18 @@ func gradedMutants(t *testing.T, lab *marks.Lab, paths []string) (mutants []reci
 		if len(partsNamedBy(lab, m)) > 0 {
 			mutants = append(mutants, m)
 		}
+	}
+	return mutants
+}
+
+// ungradedMutants reads the mutants that only a further test catches reliably.
+func ungradedMutants(t *testing.T, lab *marks.Lab) (mutants []*recipe.Recipe) {
+	paths, err := filepath.Glob(filepath.Join("testdata", "further", lab.Dir, "*.txtar"))
+	require.NoError(t, err)
+	for _, path := range paths {
+		r, err := recipe.Read(path, "caught-by", "breaks")
+		require.NoError(t, err)
+		mutants = append(mutants, r)
 	}
 	return mutants
 }
@@ -148,7 +173,8 @@ func failureForStudents(t *testing.T, bin testrun.Binary, tests []string) string
 
 // firstFailure runs tests until one fails, and describes that run. It returns "" if all of them pass.
 func firstFailure(t *testing.T, bin testrun.Binary, tests []string, seeds []uint64) string {
-	record, err := bin.Test(t.Context(), testrun.Tests{Tests: tests, Seeds: seeds, Limit: time.Hour, First: true})
+	run := testrun.Tests{Tests: tests, Seeds: seeds, Limit: time.Hour, First: true, Long: true}
+	record, err := bin.Test(t.Context(), run)
 	require.NoError(t, err)
 	for _, result := range record.Results { // a test may have several runs, and continue after one has failed
 		if f := result.Failure; f != nil {
@@ -161,5 +187,13 @@ func firstFailure(t *testing.T, bin testrun.Binary, tests []string, seeds []uint
 		return "a test with " + record.State
 	}
 	require.NotEmpty(t, record.Results, record.Printed())
+
+	// If a mutant leaves many goroutines behind, the process skips its remaining tests.
+	skipped := slices.DeleteFunc(slices.Clone(tests), func(test string) bool {
+		return !strings.Contains(record.Output, "--- SKIP: "+test+" ")
+	})
+	if 0 < len(skipped) && len(skipped) < len(tests) {
+		return firstFailure(t, bin, skipped, seeds)
+	}
 	return ""
 }

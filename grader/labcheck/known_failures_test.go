@@ -8,9 +8,6 @@ type knownFailure struct {
 
 // knownFailures lists the mutants for which TestCostlyStudentsFindMutants would otherwise search for seconds. Run that
 // test with -v to see the times and the failing runs. An outdated entry only costs time, because the search follows.
-//
-// R71 needs its entry, because the search runs all tests in one process. That mutant leaves so many goroutines behind
-// that the later tests are skipped.
 var knownFailures = map[string]knownFailure{
 	"E76-asks-only-whether-the-holder-is-up":              {test: "TestFurtherTwoCoordinators2D"},
 	"F16-deposed-leader-never-runs":                       {test: "TestFurtherGenerated4A", seed: 1},

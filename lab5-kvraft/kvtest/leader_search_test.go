@@ -1,6 +1,8 @@
 package kvtest
 
 import (
+	"math/rand/v2"
+	"slices"
 	"testing"
 	"time"
 
@@ -30,6 +32,7 @@ func TestOnlyUnluckyClerksGetMoreTime(t *testing.T) {
 		return x
 	}
 	retry := request(follower, 11)
+	astray := slices.Repeat([]*exchange{retry}, manyMisses)
 	idle, busy := executedBy{leader: 7}, executedBy{leader: 3}
 
 	for _, tc := range []struct {
@@ -39,6 +42,10 @@ func TestOnlyUnluckyClerksGetMoreTime(t *testing.T) {
 		want     bool
 	}{
 		{"never tried the leader", idle, []*exchange{retry}, true},
+		{"always avoids the leader", idle, astray, false},
+		{"has not yet missed it often", idle, astray[1:], true},
+		{"the leader is new", executedBy{2: 7}, astray, true},
+		{"missed it often after a lost attempt", idle, append([]*exchange{lost(1)}, astray...), true},
 		{"gave up", nil, []*exchange{request(follower, 1)}, false},
 		{"the leader never replied", nil, []*exchange{request(leader, 1), retry}, false},
 		{"only just found the leader", nil, []*exchange{lost(1), request(leader, 11)}, true},
@@ -54,5 +61,23 @@ func TestOnlyUnluckyClerksGetMoreTime(t *testing.T) {
 			s := search{recent: 6 * time.Second, before: tc.before, leaders: idle}
 			require.Equal(t, tc.want, s.continues(tc.requests))
 		})
+	}
+}
+
+// Every request is lost, so the clerk has no hints, and it sends just enough requests to reach the cutoff.
+func TestRandomClerkIsNeverCutOff(t *testing.T) {
+	const servers = 10 // more than any test has
+	random := rand.New(rand.NewPCG(1, 2))
+	sent := &trace.Event{At: time.Second}
+	s := search{before: executedBy{0: 7}, leaders: executedBy{0: 7}}
+	requests := make([]*exchange, manyMisses)
+	for i := range requests {
+		requests[i] = &exchange{Call: &trace.Call{Event: sent, Lost: sent}}
+	}
+	for range 10_000 {
+		for _, x := range requests {
+			x.to = labrpc.NodeID(random.IntN(servers))
+		}
+		require.True(t, s.continues(requests))
 	}
 }
