@@ -31,6 +31,7 @@ func (s *spec) showsTerm(term int) {
 	if term <= s.term {
 		return
 	}
+	before := s.term
 	for _, received := range []int{term - 1, term} {
 		at, ok := s.termReceivedAt[received]
 		ignored := s.lastGetStateAt > at+lag && s.pendingRequest == nil
@@ -39,6 +40,7 @@ func (s *spec) showsTerm(term int) {
 		}
 	}
 	if term > s.term {
+		s.checkAdoptedExactly(term, before)
 		s.startsElection(term)
 	}
 }
