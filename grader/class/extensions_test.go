@@ -46,6 +46,18 @@ func TestAnUnmatchedExtensionHoldsWhatItCouldImprove(t *testing.T) {
 	require.Equal(t, []int{10, 8, 9, 0}, o.finalPoints())
 }
 
+// Ivy has left, so her row isn't a title for Fay's extension below it.
+func TestAFormerStudentsRowIsNoTitle(t *testing.T) {
+	const fay = "fay,2 days,2021-03-03 10:00\n"
+	o := newOffice(t, threeTeams...)
+	o.gradeClass(autumnClass+"ivy,\n", "2021-03-01")
+	for _, rows := range []string{"ivy,3 days,\n", "ivy,,\n", "dan,1 day,\n\nivy,3 days,\n"} {
+		o.extensions = rows + fay
+		o.gradeClass(autumnClass, "2021-03-01")
+		require.Equal(t, 10, o.finalPoints()[1], rows)
+	}
+}
+
 // The row matches the earlier roster, but its student hasn't left.
 func TestANewRosterFormatDoesNotDropAnExtension(t *testing.T) {
 	o := newOffice(t, threeTeams...)
