@@ -14,30 +14,6 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// Plain makes a student's text safe for a terminal: one line without control characters.
-func Plain(s string) string {
-	return strings.Map(func(r rune) rune {
-		switch {
-		case r == '\n', r == '\t':
-			return ' '
-		case unicode.IsControl(r) || unicode.Is(unicode.Cf, r):
-			return '\uFFFD'
-		}
-		return r
-	}, s)
-}
-
-// Quote returns a path as one word of a shell command.
-func Quote(s string) string {
-	special := func(r rune) bool {
-		return !unicode.IsLetter(r) && !unicode.IsDigit(r) && !strings.ContainsRune("-_./", r)
-	}
-	if s != "" && !strings.ContainsFunc(s, special) && s[0] != '-' {
-		return s
-	}
-	return "'" + strings.ReplaceAll(s, "'", `'\''`) + "'"
-}
-
 // Slug returns a name that can be used for a folder and in a URL. It shortens a long name and adds a
 // hash of it.
 func Slug(name string) string {
@@ -117,16 +93,6 @@ func Grader() string {
 func installed(program string) bool {
 	_, err := os.Stat(filepath.Join(filepath.Dir(program), "..", "share", "distlabs"))
 	return err == nil
-}
-
-// Cell makes s safe for a CSV cell. It puts an apostrophe before a text that a spreadsheet would read as a formula. It
-// also replaces invalid UTF-8, which folder names can contain and for which Canvas rejects the whole file.
-func Cell(s string) string {
-	s = strings.ToValidUTF8(s, "\uFFFD")
-	if strings.IndexAny(s, "=+-@\t\r\n|%＝＋－＠") == 0 {
-		return "'" + s
-	}
-	return s
 }
 
 // FirstFew returns at most the given number of items. If it leaves some out, it adds an item that counts them in the

@@ -19,6 +19,7 @@ import (
 	"distlabs/grader/machine"
 	"distlabs/grader/marks"
 	"distlabs/grader/sandbox"
+	"distlabs/grader/say"
 )
 
 // A Program holds the values that package main compiles into the grader.
@@ -49,7 +50,7 @@ func exitOnError(err error) {
 		fmt.Fprintln(os.Stderr, "grader: stopped")
 		os.Exit(130)
 	case err != nil:
-		fmt.Fprintln(os.Stderr, "grader:", explainCompileError(err))
+		fmt.Fprintln(os.Stderr, "grader:", say.Lines(fmt.Sprint(explainCompileError(err))))
 		os.Exit(1)
 	}
 }

@@ -131,7 +131,7 @@ func (r *replayCommand) Run(ctx context.Context, course *trial.Course, scratch s
 	}
 	o := shown.outcome
 	output := course.Shorten(shown.printed) + fmt.Sprintf("%s: %s\n", o.Verdict, o.Line())
-	fmt.Print(r.printed(output, runDir))
+	fmt.Print(say.Lines(r.printed(output, runDir)))
 	if o.Verdict != marks.Broken {
 		fmt.Printf("%s %s\n", test.Name, tally)
 	}

@@ -74,7 +74,7 @@ func describeEvidence(dir string, g *marks.Grade, r *replayCommand) string {
 		if e.Cause.Ours() || e.Seed != r.Seed && !slices.Contains(e.Seeds, r.Seed) {
 			continue
 		}
-		text := fmt.Sprintf("Failure during grading: %s: %s\n", e.Rule, say.Plain(e.Text))
+		text := fmt.Sprintf("Failure during grading: %s: %s\n", say.Plain(e.Rule), say.Plain(e.Text))
 		folder := filepath.Join(dir, "staff", g.Slug)
 		switch {
 		case e.Trace == "":

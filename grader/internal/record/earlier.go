@@ -13,6 +13,7 @@ import (
 	"distlabs/grader/handin"
 	"distlabs/grader/marks"
 	"distlabs/grader/people"
+	"distlabs/grader/say"
 )
 
 // Earlier versions stored no record. The record of such a report is derived from the results and from grades.csv, and
@@ -91,10 +92,7 @@ func (o Old) rows() (rows []oldRow) {
 	for _, cells := range table[1:] {
 		row := make(oldRow)
 		for i, cell := range cells {
-			if len(cell) > 1 && cell[0] == '\'' && strings.ContainsRune("=+-@", rune(cell[1])) {
-				cell = cell[1:] // see say.Cell
-			}
-			row[table[0][i]] = cell
+			row[table[0][i]] = say.FromCell(cell)
 		}
 		rows = append(rows, row)
 	}
