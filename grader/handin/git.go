@@ -205,6 +205,18 @@ func (g *git) run(input string, most int64, args ...string) (string, error) {
 	return output, err
 }
 
+// errTooLarge means that git printed more than it may.
+var errTooLarge = refusalf("the repository contains more than %d files or %d MB of .go files", maxEntries, maxAllFiles>>20)
+
+// runOnHistory is like run, for a command whose output grows with the history.
+func (g *git) runOnHistory(input string, most int64, args ...string) (string, error) {
+	output, err := g.run(input, most, args...)
+	if errors.Is(err, errTooLarge) {
+		return "", refusalf("the history is too long; the limit is about 50,000 commits, or fewer if each changes many files")
+	}
+	return output, err
+}
+
 // runOnce is one attempt of run, with a limit on its real time.
 func (g *git) runOnce(input string, most int64, limit time.Duration, args []string) (string, error) {
 	program, err := exec.LookPath("git")
@@ -254,8 +266,7 @@ func (g *git) runOnce(input string, most int64, limit time.Duration, args []stri
 	case p.Exit != 0:
 		return "", fmt.Errorf("%w: %s", errGit, message)
 	case int64(len(p.Stdout)) > most:
-		return "", refusalf("the repository contains more than %d files or %d MB of .go files",
-			maxEntries, maxAllFiles>>20)
+		return "", errTooLarge
 	}
 	return p.Stdout, nil
 }

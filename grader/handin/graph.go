@@ -80,7 +80,7 @@ func (g *git) allCommits(others ...string) (commits.Graph, error) {
 // log returns the commits that git rev-list selects, with only their dates and parents.
 func (g *git) log(input string, options ...string) (graph commits.Graph, err error) {
 	args := slices.Concat([]string{"rev-list", "--format=%H %at %ct %P"}, options, []string{"--"})
-	text, err := g.run(input, maxLogBytes, args...)
+	text, err := g.runOnHistory(input, maxLogBytes, args...)
 	shallow, _ := os.ReadFile(filepath.Join(g.dir, "shallow")) // a complete repository has none
 	for line := range strings.Lines(text) {
 		fields := strings.Split(strings.TrimSpace(line), " ")

@@ -64,7 +64,7 @@ func (g *git) changes(graph commits.Graph, pathspec []string) (found map[string]
 		fmt.Fprintln(&pairs, strings.TrimSpace(n.ID+" "+n.FirstParent()))
 	}
 	args := []string{"diff-tree", "--stdin", "--root", "-r", "-z", "--no-renames"}
-	text, err := g.run(pairs.String(), maxAllFiles, append(args, pathspec...)...)
+	text, err := g.runOnHistory(pairs.String(), maxAllFiles, append(args, pathspec...)...)
 	found = make(map[string][]gitFile)
 	commit := ""
 	for rest := strings.Split(text, "\x00"); len(rest) > 1; rest = rest[1:] {
@@ -90,7 +90,8 @@ func (g *git) blobs(ids []string, stubs [][]byte) (map[string]blob, error) {
 			found[blobID(text, ids[0])] = blob{isStub: true}
 		}
 	}
-	sizes, err := g.run(strings.Join(ids, "\n")+"\n", maxAllFiles, "cat-file", "--batch-check=%(objectname) %(objectsize)")
+	sizes, err := g.runOnHistory(strings.Join(ids, "\n")+"\n", maxAllFiles,
+		"cat-file", "--batch-check=%(objectname) %(objectsize)")
 	if err != nil {
 		return nil, err
 	}

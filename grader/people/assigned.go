@@ -4,7 +4,12 @@ import (
 	"bytes"
 	"encoding/csv"
 	"maps"
+	"regexp"
 	"slices"
+	"strings"
+
+	"distlabs/grader/internal/sheet"
+	"distlabs/grader/say"
 )
 
 // WithHandIns returns the contents of the list at path with submissions filled into the column hand_in, which
@@ -23,11 +28,16 @@ func WithHandIns(path string, handIns map[int]string) ([]byte, error) {
 	}
 	var rows [][]string
 	for _, r := range slices.Concat(t.titles, []record{t.heads}, t.rows) {
+		for i, cell := range r.cells {
+			if say.IsFormula(cell) && !sheet.IsNone(cell) && !textAsFormula.MatchString(cell) {
+				r.cells[i] = cellFor(r.cell(i))
+			}
+		}
 		if name := handIns[r.line]; name != "" {
 			for len(r.cells) <= at {
 				r.cells = append(r.cells, "")
 			}
-			r.cells[at] = name
+			r.cells[at] = cellFor(name)
 		}
 		rows = append(rows, r.cells)
 	}
@@ -36,4 +46,15 @@ func WithHandIns(path string, handIns map[int]string) ([]byte, error) {
 	w.Comma = t.separator
 	err = w.WriteAll(rows)
 	return text.Bytes(), err
+}
+
+// textAsFormula matches a cell such as ="0012345", which only keeps a spreadsheet from changing the text.
+var textAsFormula = regexp.MustCompile(`^="[^"]*"$`)
+
+// cellFor returns a cell that a spreadsheet takes for text, and that [record.cell] reads back as the same text.
+func cellFor(text string) string {
+	if r := (record{cells: []string{say.Cell(text)}}); r.cell(0) == strings.ToValidUTF8(text, "\uFFFD") {
+		return r.cells[0]
+	}
+	return "'" + text + "'"
 }

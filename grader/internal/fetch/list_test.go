@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"distlabs/grader/handin/handintest"
+	"distlabs/grader/internal/fileop"
 )
 
 func listWith(t *testing.T, text string) *List {
@@ -145,4 +146,32 @@ func TestUnseenFollowsTheList(t *testing.T) {
 	require.Error(t, err)
 	require.NoError(t, class.Register(t.Context(), listWith(t, "")))
 	expect(Unseen{})
+}
+
+func TestOtherFilesAreRefused(t *testing.T) {
+	t.Chdir(t.TempDir())
+	class := Class{List: defaultList, Folder: "submissions"}
+	const roster = "name,email\nAda Adler,ada@example.org\n"
+	for text, cause := range map[string]string{
+		"PK\x03\x04\nada/report.pdf":            "archive",
+		"%PDF-1.7\n/Type/Page":                  "PDF",
+		"\x89PNG\r\n\x00\nada h:a":              "line 2",
+		roster:                                  "doesn't list any repositories",
+		strings.Repeat("a\n", fileop.MaxRows+1): "20000 rows",
+	} {
+		require.NoError(t, os.WriteFile(defaultList, []byte(text), 0o600))
+		_, err := class.ReadList()
+		require.ErrorContains(t, err, cause)
+	}
+
+	require.NoError(t, class.Register(t.Context(), listWith(t, "ada h:a")))
+	require.Equal(t, []int{1}, listWith(t, "ada").Refused(), "a mistake in a known list must hold the grade")
+}
+
+func TestListThatIsNotUnicode(t *testing.T) {
+	t.Chdir(t.TempDir())
+	l := listWith(t, "ada h:a\nzo\xeb h:z")
+	require.Equal(t, "zoë", l.Repositories[1].Name)
+	require.Len(t, l.Warnings, 1)
+	require.Contains(t, l.Warnings[0], `"zoë"`)
 }

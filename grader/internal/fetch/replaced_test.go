@@ -18,7 +18,7 @@ func TestListCountsUntilItIsReplaced(t *testing.T) {
 		"both halves":                 {old: "ada h:a\nben h:b", section: "ben h:b", current: "ada h:a", isGone: true},
 		"renamed and corrected":       {old: "ben h:typo", current: "ben h:b", isGone: true},
 		"renamed with a refused line": {old: "ada h:a\nben", current: "ada h:a\nben", isGone: true},
-		"another refused line":        {old: "ben", current: "ada", isGone: true, isKept: true},
+		"another refused line":        {old: "ben b.git x", current: "ada a.git x", isGone: true, isKept: true},
 		"export":                      {old: export, current: "ada h:a\nben h:b"},
 		"export of two sections":      {old: export, section: "ben h:b", current: "ada h:a"},
 		"deleted export":              {old: export, current: "ada h:a\nben h:b", isGone: true},

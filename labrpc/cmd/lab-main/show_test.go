@@ -32,3 +32,11 @@ func TestReadEnd(t *testing.T) {
 	require.Less(t, len(end.Events), 500)
 	require.Greater(t, len(end.Events), 10)
 }
+
+func TestTraceBeyondTheLimit(t *testing.T) {
+	path := filepath.Join(t.TempDir(), "trace.jsonl")
+	require.NoError(t, os.WriteFile(path, nil, 0o600))
+	require.NoError(t, os.Truncate(path, maxTraceBytes+1))
+	_, err := readTrace(path)
+	require.ErrorContains(t, err, "256 MB")
+}
