@@ -21,12 +21,12 @@ import (
 // that process, BecomeInside sets up the sandbox and executes the confined command, and does not return. In
 // any other process it does nothing.
 func BecomeInside() {
-	if os.Args[0] != insideName || len(os.Args) != 2 {
+	if os.Args[0] != insideName {
 		return
 	}
 	runtime.LockOSThread() // each thread has its own privileges
 	var c enclosure
-	err := json.Unmarshal([]byte(os.Args[1]), &c)
+	err := json.Unmarshal([]byte(os.Getenv(enclosureVariable)), &c)
 	for _, step := range []func(*enclosure) error{buildRoot, enterRoot, setLimits, dropRights, confineByLandlock} {
 		if err == nil {
 			err = step(&c)

@@ -54,7 +54,7 @@ type namespaces struct {
 	landlock int    // the kernel's version of Landlock
 }
 
-// An enclosure describes a sandbox to the helper process, which receives it as its argument.
+// An enclosure describes a sandbox to the helper process, which receives it in enclosureVariable.
 type enclosure struct {
 	Box
 	Limits []limit
@@ -62,11 +62,14 @@ type enclosure struct {
 	Dir    string // the working folder
 	Path   string // of the command
 	Args   []string
-	Env    []string // the command's environment; the helper's own is empty
+	Env    []string // the command's environment
 }
 
 // insideName is the name (argument 0) of the helper process.
 const insideName = "grader-inside"
+
+// enclosureVariable is the helper's only environment variable. An argument would show the command's environment to all.
+const enclosureVariable = "GRADER_ENCLOSURE"
 
 func newNamespaces() (Sandbox, error) {
 	self, err := os.Executable()
@@ -108,9 +111,9 @@ func (n *namespaces) Confine(cmd *exec.Cmd, box Box) (done func(), err error) {
 		return nil, err
 	}
 	cmd.Path = n.self
-	cmd.Args = []string{insideName, string(text)}
+	cmd.Args = []string{insideName}
 	cmd.Dir = "/"
-	cmd.Env = []string{}
+	cmd.Env = []string{enclosureVariable + "=" + string(text)}
 	cmd.SysProcAttr = attr
 	return done, nil
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"hash/maphash"
 	"io"
 	"os"
 	"os/exec"
@@ -78,8 +79,11 @@ func (c *Course) RunOnce(ctx context.Context, bin *Binary, test marks.Test, shot
 
 // leaves returns the folder for the files of a run.
 func (bin *Binary) leaves(run marks.Run) string {
-	return fmt.Sprintf("%s-%s-%d", cmp.Or(bin.Files, bin.Path), run.Test.Name, run.Seed)
+	return fmt.Sprintf("%s-%s-%x", cmp.Or(bin.Files, bin.Path), run.Test.Name, maphash.Comparable(folderKey, run.Seed))
 }
+
+// folderKey hides the seed in the name of a run's folder, which every account can see on the run's command line.
+var folderKey = maphash.MakeSeed()
 
 // Execute starts one process for one or more runs and waits for it. The process reads input, which may be
 // nil, and leaves its files in dir. The arguments in further follow the arguments that select the runs.
@@ -94,7 +98,8 @@ func (c *Course) Execute(
 		return nil, err
 	}
 	limits := bin.Lab.Limits
-	args := append(selectRuns(runs),
+	args, seeds := selectRuns(runs)
+	args = append(args,
 		"-test.paniconexit0", "-test.timeout=0", "-test.artifacts", "-test.outputdir="+dir, "-test.v",
 		fmt.Sprintf("-sim.realtime=%t", runs[0].RealTime),
 		fmt.Sprintf("-sim.budget=real=%v", limits.Real*3/4))
@@ -117,6 +122,7 @@ func (c *Course) Execute(
 	// the race detector would sleep for 1 s.
 	cmd.Env = append([]string{
 		"HOME=" + temp, "TMPDIR=" + temp, "PATH=/nonexistent", "GOTRACEBACK=all", simtest.ByLab + "=1",
+		simtest.SeedVariable + "=" + seeds,
 		fmt.Sprintf("GOMAXPROCS=%d", runs[0].Processors),
 		"GORACE=atexit_sleep_ms=0 exitcode=66 halt_on_error=0",
 	}, bin.Env...)
@@ -151,8 +157,8 @@ func (c *Course) Execute(
 	return p, err
 }
 
-// selectRuns returns the arguments that select tests and seeds.
-func selectRuns(runs []marks.Run) []string {
+// selectRuns returns the arguments that select tests, and the value of [simtest.SeedVariable].
+func selectRuns(runs []marks.Run) (args []string, selected string) {
 	var tests []string
 	seeds := make(map[string][]string)
 	count := 0
@@ -164,7 +170,7 @@ func selectRuns(runs []marks.Run) []string {
 		seeds[name] = append(seeds[name], strconv.FormatUint(r.Seed, 10))
 		count = max(count, len(seeds[name]))
 	}
-	selected := seeds[tests[0]][0]
+	selected = seeds[tests[0]][0]
 	if len(runs) > 1 {
 		var each []string
 		for _, name := range tests {
@@ -175,8 +181,7 @@ func selectRuns(runs []marks.Run) []string {
 	return []string{
 		"-test.run=^(" + strings.Join(tests, "|") + ")$",
 		fmt.Sprintf("-test.count=%d", count),
-		"-sim.seed=" + selected,
-	}
+	}, selected
 }
 
 // lessMemory lowers the memory limit of a run to the memory that is available on this computer, and reports

@@ -5,16 +5,21 @@ import (
 	"flag"
 	"fmt"
 	"hash/fnv"
+	"os"
 	"strconv"
 	"strings"
 	"testing"
 	"time"
 )
 
+// SeedVariable is the environment variable with the default of -sim.seed. The grader sets it, because other accounts can
+// read a command line.
+const SeedVariable = "DISTLABS_GRADED_SEEDS"
+
 // A wrong value is reported by each test, in one sentence. An error of package flag
 // would print the descriptions of all flags.
 var (
-	seedFlag = flag.String("sim.seed", "",
+	seedFlag = flag.String("sim.seed", os.Getenv(SeedVariable),
 		"the random seed (default: derived from the test's name; with -count, later runs use 1, 2, 3 and so on); "+
 			"with -sim.row, give one seed per run, as in 7,9,12 or TestX=7,9,TestY=12")
 	realFlag  = flag.Bool("sim.realtime", false, "use real time in tests that support it")

@@ -3,6 +3,7 @@
 package sim
 
 import (
+	"cmp"
 	"crypto/hmac"
 	"crypto/sha256"
 	"encoding/binary"
@@ -20,7 +21,7 @@ import (
 )
 
 var (
-	given    = flag.String("sim.seed", "1", "the seed of the run, or of each in a row, as TestX=7,9,TestY=12")
+	given    = flag.String("sim.seed", cmp.Or(os.Getenv("DISTLABS_GRADED_SEEDS"), "1"), "the seed of the run, or of each in a row, as TestX=7,9,TestY=12")
 	_        = flag.Bool("sim.realtime", false, "unused")
 	_        = flag.String("sim.budget", "", "unused")
 	_        = flag.String("sim.row", "", "unused")
