@@ -161,3 +161,23 @@ func TestPublicAddress(t *testing.T) {
 	require.Equal(t, "out/grader.db", Public("out/grader.db"))
 	require.Equal(t, "postgres://…", Public("postgres://a:%zz@db"))
 }
+
+// An address is either refused, or shown without its password.
+func TestPasswordsStaySecret(t *testing.T) {
+	for address, isValid := range map[string]bool{
+		"postgres://db/labs?user=a@b&password=secret%": true,
+		"postgres://db/labs?sslpassword=secret;x":      true,
+		"postgres://a:secret@secret@db/labs":           true,
+		"postgres://a:1/secret@db/labs":                false,
+		"postgres://a:x@y/secret@db/labs":              false,
+		"host=db password = secret":                    false,
+		"jdbc:postgresql://db/labs?user=a&pass=secret": false,
+		"grader:secret@db/labs":                        false,
+	} {
+		require.Equal(t, isValid, CheckAddress(address) == nil, address)
+		if IsServer(address) {
+			require.NotContains(t, Public(address), "secret")
+		}
+	}
+	require.NoError(t, CheckAddress("runs for term=2 @ 10:00.db"))
+}
