@@ -28,7 +28,7 @@ func (c *Class) propose() error {
 		return err
 	}
 	file := filepath.Join(c.Out, "roster.csv")
-	for n := 2; disk.Same(file, c.Options.Roster); n++ {
+	for n := 2; disk.Same(file, c.Options.Roster) || isStaffsFile(file); n++ {
 		file = filepath.Join(c.Out, fmt.Sprintf("roster-%d.csv", n))
 	}
 	c.doubts.SuggestedRoster = filepath.Base(file)
@@ -40,6 +40,13 @@ func (c *Class) propose() error {
 		return err
 	}
 	return disk.Replace(file, text)
+}
+
+// isStaffsFile reports whether a file exists, and can't be a copy of the roster with suggestions.
+func isStaffsFile(file string) bool {
+	list, err := people.Read(file)
+	hasHandIn := func(row people.Row) bool { return row.HandIn != "" }
+	return disk.Exists(file) && (err != nil || !slices.ContainsFunc(list.Rows, hasHandIn))
 }
 
 // keepEdits saves an earlier copy of the roster if it has hand_in cells that the new copy will lack, because the staff

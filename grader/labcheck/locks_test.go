@@ -38,6 +38,8 @@ func TestMissingLocks(t *testing.T) {
 	require.NoError(t, err)
 	sub, err := course.Submission(*lockedSolution, lab)
 	require.NoError(t, err)
+	_, err = course.VetParts(t.Context(), sub, lab) // there is no sandbox here
+	require.NoError(t, err)
 	sub, err = course.OnReference(sub, lab)
 	require.NoError(t, err)
 

@@ -215,6 +215,9 @@ func (s *Survey) written(ctx context.Context) (*trial.Suite, []mistake, error) {
 	programs := make(map[string]map[string][]byte)
 	for _, f := range folders {
 		sub, err := s.Course.Submission(filepath.Join(s.Mistakes, f.Name()), s.Lab)
+		if err == nil {
+			_, err = s.Course.VetParts(ctx, sub, s.Lab) // these programs run without a sandbox
+		}
 		if err != nil {
 			return nil, nil, err
 		}

@@ -2,6 +2,7 @@ package release
 
 import (
 	"fmt"
+	"io"
 	"os"
 	"path/filepath"
 	"runtime"
@@ -164,7 +165,7 @@ func updateAsPair(t *testing.T, program, courseFormat, pairFormat string) {
 
 	// The pair keeps the second release in a folder of their repository, and ignores the advice about its format.
 	ada := student{t: t, dir: filepath.Join(place, "ada", "Übungen 1"), program: program}
-	require.NoError(t, released(t, c.Course, Options{Labs: []string{"lab1-toy"}}).Files.WriteFolder(ada.dir))
+	require.NoError(t, released(t, c.Course, Options{Labs: []string{"lab1-toy"}}).Files.WriteFolder(ada.dir, io.Discard))
 	t.Setenv("GIT_CEILING_DIRECTORIES", place)
 	out, err := ada.run(program, course)
 	require.Error(t, err)
@@ -243,7 +244,7 @@ func TestFirstUpdateWarnsOfARebase(t *testing.T) {
 	c := newCheckout(t)
 	c.grow(Options{})
 	s := student{t: t, dir: t.TempDir(), program: buildUpdate(t)}
-	require.NoError(t, released(t, c.Course, Options{}).Files.WriteFolder(s.dir))
+	require.NoError(t, released(t, c.Course, Options{}).Files.WriteFolder(s.dir, io.Discard))
 	s.git("init", "-q")
 	s.commit()
 	for _, merges := range []bool{true, false} {

@@ -132,8 +132,8 @@ func (r *Release) choosePrograms() error {
 	return nil
 }
 
-// hasTest reports whether the release contains a public test.
-func (r *Release) hasTest(lab, test string) bool {
+// HasTest reports whether the release contains a public test.
+func (r *Release) HasTest(lab, test string) bool {
 	return slices.ContainsFunc(r.Files.directly(lab), func(name string) bool {
 		return strings.Contains(string(r.Files[name]), "func "+test+"(")
 	})

@@ -49,8 +49,8 @@ labs:
 	require.Empty(t, r.Files.Below("lab2-shop"))
 	require.Equal(t, toy(t).Version(), r.Version)
 	require.Contains(t, string(r.Files["handouts/lab1-toy.md"]), "| 1A one | 60 |\n| 1B many (bonus) | 15 |\n")
-	require.False(t, r.hasTest("lab1-toy", "TestNothing1B"))
-	require.True(t, r.hasTest("lab1-toy", "TestFigure7_1B"))
+	require.False(t, r.HasTest("lab1-toy", "TestNothing1B"))
+	require.True(t, r.HasTest("lab1-toy", "TestFigure7_1B"))
 
 	require.Contains(t, string(r.Files["README.md"]), "| 60, and 15 bonus | 100 % |")
 	require.Contains(t, string(r.Files["README.md"]),
@@ -104,7 +104,7 @@ func TestPartsThatAreNotUsed(t *testing.T) {
 func TestADroppedTestThatIsNamed(t *testing.T) {
 	course := toyWith(t, "labs: {lab1-toy: {tests: {TestNothing1B: dropped}}}")
 	course.Tree["handouts/more.md"] = []byte("Run `TestNothing1B`.\n")
-	require.True(t, released(t, course, Options{}).hasTest("lab1-toy", "TestNothing1B"))
+	require.True(t, released(t, course, Options{}).HasTest("lab1-toy", "TestNothing1B"))
 }
 
 // The web site has the pages, their figures and the code to which they link, but no solution.

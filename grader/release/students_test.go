@@ -1,6 +1,7 @@
 package release
 
 import (
+	"io"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -107,7 +108,7 @@ func TestStudentsUpdate(t *testing.T) {
 			return s, course
 		},
 		"archive": func(s student) (student, string) {
-			require.NoError(t, first.Files.WriteFolder(s.dir))
+			require.NoError(t, first.Files.WriteFolder(s.dir, io.Discard))
 			s.git("init", "-q")
 			return s, course
 		},
@@ -116,7 +117,7 @@ func TestStudentsUpdate(t *testing.T) {
 			s.write("README.md", "All my courses.\n")
 			s.commit()
 			s.dir = filepath.Join(s.dir, "distlabs")
-			require.NoError(t, first.Files.WriteFolder(s.dir))
+			require.NoError(t, first.Files.WriteFolder(s.dir, io.Discard))
 			return s, course
 		},
 		"template": func(s student) (student, string) {

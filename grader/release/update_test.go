@@ -1,6 +1,7 @@
 package release
 
 import (
+	"io"
 	"os/exec"
 	"path/filepath"
 	"strings"
@@ -26,7 +27,7 @@ func newStudent(t *testing.T, c *checkout, ignored ...string) student {
 	useGitconfig(t)
 	c.grow(Options{})
 	s := student{t: t, dir: t.TempDir(), program: buildUpdate(t)}
-	require.NoError(t, released(t, c.Course, Options{}).Files.WriteFolder(s.dir))
+	require.NoError(t, released(t, c.Course, Options{}).Files.WriteFolder(s.dir, io.Discard))
 	s.git("init", "-q")
 	s.write(".git/info/exclude", strings.Join(ignored, "\n"))
 	s.commit()
@@ -115,4 +116,22 @@ func TestUpdateDoesNotFollowRenames(t *testing.T) {
 	require.Contains(t, s.read("lab1-toy/internal/renamed/edited.go"), "package renamed")
 	require.Contains(t, out, ":\n    lab1-toy/internal/old/edited.go\nTo see")
 	require.NoFileExists(t, filepath.Join(s.dir, "lab1-toy/internal/old/edited.go"))
+}
+
+// Git overwrites an ignored file without asking.
+func TestUpdateSparesIgnoredWork(t *testing.T) {
+	const name = "lab1-toy/later.go"
+	c := newCheckout(t)
+	s := newStudent(t, c, name)
+	s.write(name, "package toy // my early work\n")
+	c.Tree[name] = []byte("package toy\n")
+	c.grow(Options{})
+	out, err := s.run(s.program, c.Repository.Dir, "student")
+	require.Error(t, err)
+	require.Contains(t, out, "git add --force "+name)
+
+	s.git("add", "--force", name)
+	s.commit()
+	s.updateFrom(c)
+	require.Contains(t, s.read(name), "my early work")
 }

@@ -12,6 +12,9 @@ import (
 // ClassWithin is like [Report.Class], but is part of a transaction. The upload files only appear after the commit, so
 // nobody can upload a grade that the history of uploads doesn't know about.
 func (r *Report) ClassWithin(change *journal.Change, grades []*marks.Grade) error {
+	if err := CheckFeedbackFolder(r.Out); err != nil {
+		return err
+	}
 	paths := ClassFiles()
 	if !r.Opened {
 		paths = append(paths, referenceFile)

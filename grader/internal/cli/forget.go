@@ -23,11 +23,13 @@ func (f *forgetCommand) database() string { return f.DB }
 
 // Run lists the places that store data about the student. With -yes, it deletes the data.
 func (f *forgetCommand) Run(ctx context.Context, course *trial.Course) error {
+	overlays, _ := overlayFolder(course) // without that folder, there are no overlays either
 	return forget.Run(ctx, course, forget.Options{
-		Student: f.Student,
-		In:      f.In,
-		Clones:  clonesFolder,
-		DB:      f.DB,
-		Yes:     f.Yes,
+		Overlays: overlays,
+		Student:  f.Student,
+		In:       f.In,
+		Clones:   clonesFolder,
+		DB:       f.DB,
+		Yes:      f.Yes,
 	})
 }

@@ -30,6 +30,7 @@ type gradeOptions struct {
 	sandboxOptions `embed:""`
 
 	expectsSecretSalt bool  // the default salt brings a warning
+	lacksSalt         bool  // no flag, variable or file has given a salt
 	saltErr           error // why course.salt can't be read, or nil
 }
 
@@ -63,6 +64,9 @@ the roster is a Moodle grading worksheet.`
 
 // Run grades the submissions. It fails if one of them is left without a verdict, or if the reference fails.
 func (g *gradeCommand) Run(ctx context.Context, program *Program, course *trial.Course) error {
+	if err := store.CheckAddress(g.DB); err != nil {
+		return err
+	}
 	if store.IsServer(g.DB) {
 		return fmt.Errorf("-db %s is a database server; to grade with a server, use grader batch and grader worker",
 			store.Public(g.DB))
@@ -92,11 +96,8 @@ func (g *gradeOptions) findClass(
 	if err != nil {
 		return nil, err
 	}
-	if err := settleSalt(c, g.saltErr); err != nil {
+	if err := g.settleSalt(course, c); err != nil {
 		return nil, err
-	}
-	if g.expectsSecretSalt {
-		warnAboutDefaultSalt(course, c.Salt)
 	}
 	if c.Aside != "" && writesReport {
 		announceAside(c)
@@ -147,6 +148,7 @@ func (g *gradeOptions) grade(ctx context.Context, program *Program, course *tria
 // gradeClass runs the tests, writes the report, and prints the result.
 func (g *gradeOptions) gradeClass(ctx context.Context, c *class.Class) error {
 	begin := time.Now()
+	closeOldReport(g.Out)
 	r, err := c.Grade(ctx)
 	if err != nil {
 		return err

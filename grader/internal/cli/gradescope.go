@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"archive/zip"
 	"bytes"
 	"context"
 	"embed"
@@ -64,6 +65,12 @@ func (g *gradescopeCommand) Run(ctx context.Context, course *trial.Course) error
 	}
 	if g.Out == "" {
 		g.Out = filepath.Join("out", strings.Join(append([]string{"gradescope", lab.Dir}, g.Parts...), "-")+".zip")
+	}
+	if old, err := zip.OpenReader(g.Out); err == nil {
+		_, err = fs.Stat(old, "run_autograder")
+		if old.Close(); err != nil {
+			return fmt.Errorf("%s is not an autograder, so it wasn't replaced: choose another file with -o", g.Out)
+		}
 	}
 	files, err := filesOfAutograder(course, lab, g)
 	if err == nil {

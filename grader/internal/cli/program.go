@@ -39,6 +39,7 @@ func (p *Program) Main() {
 	context.AfterFunc(ctx, stop)
 
 	line := mustParse(p, os.Args[1:])
+	line.keepFilesPrivate()
 	dropGoRoot(ctx)
 	exitOnError(line.run(ctx, p.openCourse))
 }

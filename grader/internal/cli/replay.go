@@ -203,12 +203,11 @@ func (r *replayCommand) keep(runDir string) error {
 	return errors.Join(copyErr, markErr)
 }
 
-// build compiles the tests with a submission. It omits the same files as a grading does. If no part
-// of the submission can be graded, the test's output shows why.
+// build compiles the tests with a submission. It omits the same files as a grading does.
 func (r *replayCommand) build(
 	ctx context.Context, course *trial.Course, lab, studentsLab *marks.Lab, sub *handin.Submission, scratch string,
 ) (*trial.Binary, error) {
-	if _, err := course.VetParts(ctx, sub, studentsLab); err != nil && !errors.As(err, new(*marks.Trouble)) {
+	if err := dropRejected(ctx, course, sub, studentsLab); err != nil {
 		return nil, err
 	}
 	build := func(dir string) (*trial.Binary, error) {

@@ -49,6 +49,7 @@ func runScripts(t *testing.T, dir string, prepare func(*testscript.Env) error) {
 			e.Setenv("TOY", root)
 			e.Setenv("REFERENCE", filepath.Join(root, "solutions", "lab0-toy"))
 			e.Setenv("DB", filepath.Join(e.WorkDir, "results.db"))
+			e.Setenv("GRADER_SALT", "distlabs") // otherwise, grade would write a salt into the toy course
 			e.Setenv("GIT_CONFIG_NOSYSTEM", "1")
 			e.Setenv("GIT_DEFAULT_HASH", cmp.Or(os.Getenv("GIT_DEFAULT_HASH"), "sha1"))
 			for _, role := range []string{"AUTHOR", "COMMITTER"} {
@@ -98,6 +99,7 @@ func commitAt(ts *testscript.TestScript, _ bool, args []string) {
 // scriptedGrader is the command grader of the scripts. Without -course, it uses the toy course in $TOY.
 func scriptedGrader() {
 	line := mustParse(toyProgram(), os.Args[1:])
+	line.keepFilesPrivate()
 	line.AnyGo = true // the toy course cannot try a version of Go
 	exitOnError(line.run(context.Background(), func(dir string) (*trial.Course, error) {
 		if dir != "" {

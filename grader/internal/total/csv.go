@@ -1,6 +1,7 @@
 package total
 
 import (
+	"bytes"
 	"encoding/csv"
 	"io"
 	"math"
@@ -36,4 +37,9 @@ func Write(w io.Writer, labs []Lab, rows []*Row) error {
 		table = append(table, cells)
 	}
 	return csv.NewWriter(w).WriteAll(table)
+}
+
+// IsOutput reports whether a file's text begins like one that [Write] has written.
+func IsOutput(text []byte) bool {
+	return bytes.HasPrefix(bytes.TrimPrefix(text, []byte("\ufeff")), []byte("student,percent,"))
 }
