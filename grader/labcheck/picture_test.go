@@ -2,15 +2,24 @@ package labcheck
 
 import (
 	"bufio"
+	"encoding/json"
+	"fmt"
+	"os"
 	"os/exec"
+	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"distlabs/grader/marks"
+	"distlabs/grader/recipe"
+	"distlabs/grader/trial/trialtest"
 	"distlabs/labrpc/cmd/support/browsertest"
+	"distlabs/labrpc/cmd/support/testrun"
+	"distlabs/labrpc/simtest"
 )
 
 // covered returns the steps of a run in whose pictures a message covers a node or another message.
@@ -88,5 +97,62 @@ func TestRunsCanBePlayed(t *testing.T) {
 			require.NotZero(t, page.Count(".stage "+tc.shows))
 			require.Empty(t, page.Complaints())
 		})
+	}
+}
+
+// wrongAtViolation lists the states that the picture of a violation shows differently than the diagram's trace, or than
+// the nodes that are passed to it.
+const wrongAtViolation = `(nodes => {
+	const data = read(document.getElementById("data").textContent), {run} = runOf(data), wrong = [];
+	const compare = (node, key, value) => {
+		const shown = run.moments[run.wrong.moment].nodes[node], is = shown.states[key];
+		if (!shown.down && is !== value) wrong.push([run.names[node], key, is, "instead of", value].join(" "));
+	};
+	run.names.forEach((_, node) => {
+		const last = data.events.findLastIndex((e, i) => e.node === node && i <= data.violation);
+		if (last >= 0) statesAt(data, last).forEach((value, key) => compare(node, key, value));
+	});
+	nodes?.forEach(({states}, node) => states?.forEach(({Key, Value}) => compare(node, Key, Value)));
+	return wrong.join("; ");
+})(%s)`
+
+// A violation ends a short run in the middle of a step. The last picture must still show what that step has changed.
+func TestCostlyThePictureOfAViolationHasTheLastStates(t *testing.T) {
+	trialtest.Costly(t)
+	b := browsertest.Open(t)
+	course := theCourse(t)
+	for _, tc := range scheduled {
+		lab, err := marks.FindLab(course.Labs, tc.lab)
+		require.NoError(t, err)
+		mutants := tc.readMutants(t, course, lab)
+		binary := binariesOf(t, course, lab, mutants)
+		for name, m := range tc.mutants {
+			t.Run(name, func(t *testing.T) {
+				s, err := simtest.ReadSchedule(course.Path(lab.Dir + "/schedules/" + name + ".json"))
+				require.NoError(t, err)
+				mutant := mutants[slices.IndexFunc(mutants, func(x recipe.Mutant) bool { return x.Name == m[0] })]
+				p := &testrun.Process{Lab: lab.Dir, Test: s.Test, Binary: binary(mutant).Path, Dir: course.Path(lab.Dir)}
+				defer p.Stop()
+				failed, err := p.Ask(simtest.Request{Seed: 1, Steps: s.Steps, Watch: true})
+				require.NoError(t, err)
+				require.NotNil(t, failed.Failure)
+				diagram, err := p.Diagram()
+				require.NoError(t, err)
+				file := filepath.Join(t.TempDir(), simtest.ShortFile)
+				require.NoError(t, os.WriteFile(file, diagram, 0o666))
+
+				// Without checkers, the same steps run to their end, and show the states that only the test can see.
+				whole, err := p.Ask(simtest.Request{Seed: 1, Steps: failed.Steps, Unchecked: true})
+				require.NoError(t, err)
+				nodes, err := json.Marshal(whole.Nodes)
+				require.NoError(t, err)
+				page := b.Open(t, browsertest.FileURL(file, ""), 1280, 720)
+				require.Empty(t, page.Eval(fmt.Sprintf(wrongAtViolation, nodes)))
+				if name == "late-grant" {
+					page.Click("#moment")
+					require.Equal(t, 2, page.Count(`#picture .place[aria-label$="has the lock"]`))
+				}
+			})
+		}
 	}
 }
