@@ -1,0 +1,23 @@
+package simtest
+
+import (
+	"fmt"
+	"runtime"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+func TestARunKnowsItsNumberAndPlace(t *testing.T) {
+	helper := func() (r Result) {
+		Run(t, Options{}, func(w *World) { r = w.run.result })
+		return r
+	}
+	_, _, line, _ := runtime.Caller(0)
+	first := helper()
+	second := helper()
+	for i, r := range []Result{first, second} {
+		require.Equal(t, i+1, r.Run)
+		require.Equal(t, fmt.Sprint("place_test.go:", line+i+1), r.Place)
+	}
+}
