@@ -3,6 +3,7 @@ package marks
 import (
 	"fmt"
 	"strings"
+	"time"
 
 	"distlabs/grader/say"
 )
@@ -16,6 +17,8 @@ type ByHand struct {
 	Verdict  Verdict `json:"verdict"`             // the verdict before the decision
 	LeftOut  int     `json:"left_out,omitempty"`  // the test's former Max, if it counts for nobody; Max is then 0
 	KeepsMax bool    `json:"keeps_max,omitempty"` // the test is left out, but its part keeps its Worth
+
+	When time.Time `json:"-"` // the override stores it, so it is known only after overrides have been applied
 }
 
 // Says describes the decision without the name of the person.
@@ -32,6 +35,19 @@ func (b *ByHand) Says(points, most int) string {
 
 // LeftOut reports whether a person decided that the test does not count.
 func (ts *TestScore) LeftOut() bool { return ts.ByHand != nil && ts.ByHand.LeftOut > 0 }
+
+// Denied returns the points that a test lacks because of a person's decision, and not because of its runs. They include
+// points that the grader had withheld, because no failure explains their loss.
+func (ts *TestScore) Denied() int {
+	if ts.ByHand == nil || ts.LeftOut() {
+		return 0
+	}
+	return max(0, ts.ByHand.Was+ts.ByHand.Withheld-ts.Points)
+}
+
+// FailuresCount reports whether a test's failures still matter for its points. They do after partial credit, but not if
+// a person's decision alone explains the points.
+func (ts *TestScore) FailuresCount() bool { return ts.ByHand == nil || ts.Points+ts.Denied() < ts.Max }
 
 // DecidedByHand returns the number of tests that a person decided about.
 func (g *Grade) DecidedByHand() int {

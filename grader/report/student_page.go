@@ -139,6 +139,18 @@ func (v gradeView) Explanations() []*explanation {
 	return explain(v.Page.Grade)
 }
 
+// Decided returns the tests that the staff have decided about.
+func (v gradeView) Decided() (tests []testView) {
+	for _, part := range v.Parts {
+		for _, t := range part.Tests {
+			if t.ByHand != nil {
+				tests = append(tests, v.test(part, t))
+			}
+		}
+	}
+	return tests
+}
+
 func (v gradeView) test(part marks.PartScore, t marks.TestScore) testView {
 	return testView{TestScore: t, Page: v.Page, Prefix: v.Prefix, Part: part, losses: v.losses}
 }
