@@ -131,6 +131,9 @@ func TestCostlyFindingThingsOnTheSite(t *testing.T) {
 			"finger table":       "lab3-ring.html#the-finger-table",
 			"consistent hashing": "lab3-ring.html#3c-chord-on-a-fixed-ring",
 			"TestSixJoins3C":     "lab3-ring.html#joining",
+			"Figure 8":           "lessons/lab4-figure-8.html",
+			"PackageState":       "testing.html#fold-what-is-allowed-and-what-is-not",
+			"MissingUnlock":      "testing.html#fold-what-is-allowed-and-what-is-not",
 		} {
 			require.Contains(t, []int{0, 1, 2}, slices.Index(search(p, term), "handouts/"+place), term)
 		}
@@ -233,7 +236,26 @@ func TestCostlyFindingThingsOnTheSite(t *testing.T) {
 			p.Key(key)
 		}
 		p.Until(`location.pathname.endsWith("/lab1-vector.html") && document.querySelector("tr:target").checkVisibility()`)
+		p.Eval("setTimeout(() => history.back())")
+		p.Until(`location.pathname.includes("/quiz/") && document.querySelector(".search input").value === "EveryEventCounts"`)
 		require.Empty(t, p.Complaints())
+	})
+	t.Run("a test's name can be selected, and leads to its source", func(t *testing.T) {
+		p := open(t, "handouts/lab2-lock.html", 1366)
+		const link = `a[href$="#TestSecondClientWaits2A"]`
+		name := fmt.Sprintf("document.querySelector(%q).previousSibling", link)
+		p.Eval(name + `.scrollIntoView({block: "center"})`)
+		at := p.Eval(name + ".getBoundingClientRect().toJSON()").(map[string]any)
+		for _, kind := range []string{"mousePressed", "mouseReleased"} {
+			p.Do("Input.dispatchMouseEvent", map[string]any{
+				"type": kind, "button": "left", "clickCount": 2, "x": at["x"].(float64) + 20, "y": at["y"].(float64) + 8,
+			})
+		}
+		require.Equal(t, "TestSecondClientWaits2A", p.Eval("getSelection().toString()"))
+		p.Keep("name.png")
+		p.Click(link)
+		p.Until(`document.querySelector("pre :target")?.id === "TestSecondClientWaits2A"`)
+		p.Keep("source.png")
 	})
 	t.Run("phone", func(t *testing.T) {
 		p := openSearch(t, 390)

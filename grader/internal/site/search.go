@@ -6,7 +6,9 @@ import (
 	"encoding/json"
 	"fmt"
 	"net/url"
+	"path"
 	"slices"
+	"strings"
 
 	"distlabs/grader/internal/handout"
 )
@@ -64,7 +66,7 @@ func (b *builder) addSearch() error {
 	return nil
 }
 
-// passages returns what can be found on a page. For a lesson, this is only the title and the story that follows it,
+// passages returns what can be found on a page. For a lesson, this is only the title, the file's name and the story,
 // because the later sections answer the lesson's question. A lab's first page also has the deadline from its header.
 func (b *builder) passages(name string) []*handout.Passage {
 	all := b.pages[name].Passages()
@@ -77,5 +79,7 @@ func (b *builder) passages(name string) []*handout.Passage {
 		return all
 	}
 	story := all[1]
-	return []*handout.Passage{{Title: b.title(name), Under: "Lesson", Text: story.Text}}
+	_, topic, _ := strings.Cut(strings.TrimSuffix(path.Base(name), ".md"), "-") // "figure-8" in lab4-figure-8.md
+	terms := []string{strings.ReplaceAll(topic, "-", " ")}
+	return []*handout.Passage{{Title: b.title(name), Under: "Lesson", Text: story.Text, Terms: terms}}
 }
