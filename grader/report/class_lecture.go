@@ -31,12 +31,18 @@ func (r *Report) lectureRuns(grades []*marks.Grade) lectureRuns {
 	runs := lectureRuns{byRule: make(map[string]*lectureRun), byTest: make(map[string]*lectureRun)}
 	for _, g := range grades {
 		eachViolation(g, wasAttempted, func(test string, e marks.Evidence) {
-			run := r.lectureRunOf(g, test, e)
-			if run.betterThan(runs.byRule[e.Rule]) {
-				runs.byRule[e.Rule] = run
-			}
-			if run.betterThan(runs.byTest[test]) {
-				runs.byTest[test] = run
+			for _, file := range append(slices.Clone(e.Files), e.Trace) {
+				run := r.lectureRunOf(g, test, e, file)
+				isBetter := run.betterThan(runs.byRule[e.Rule]) || run.betterThan(runs.byTest[test])
+				if !isBetter || run.Short && showsOtherRule(run.file, e.Rule) {
+					continue
+				}
+				if run.betterThan(runs.byRule[e.Rule]) {
+					runs.byRule[e.Rule] = run
+				}
+				if run.betterThan(runs.byTest[test]) {
+					runs.byTest[test] = run
+				}
 			}
 		})
 	}
@@ -49,18 +55,20 @@ func (r *Report) lectureRuns(grades []*marks.Grade) lectureRuns {
 	return runs
 }
 
-// lectureRunOf returns the short run of a failure, or else its whole run, or nil if it has no diagram.
-func (r *Report) lectureRunOf(g *marks.Grade, test string, e marks.Evidence) *lectureRun {
-	run := &lectureRun{Text: say.Plain(e.Rule) + " in " + test + "."}
-	file := e.Trace
-	if i := slices.IndexFunc(e.Files, isShort); i >= 0 {
-		file = e.Files[i]
-		run.Short = true
-	}
+// showsOtherRule reports whether the diagram in a file ends with the violation of another rule. A short run may do so.
+func showsOtherRule(file, rule string) bool {
+	text, _ := os.ReadFile(file) // then it shows no rule
+	d := readDiagram(text)
+	return d.Violation >= 0 && d.Violation < len(d.Events) && d.word(d.Events[d.Violation].Key) != rule
+}
+
+// lectureRunOf returns the run in one of a failure's files, or nil unless this is the short run or the whole run.
+func (r *Report) lectureRunOf(g *marks.Grade, test string, e marks.Evidence, file string) *lectureRun {
+	run := &lectureRun{Text: say.Plain(e.Rule) + " in " + test + ".", Short: isShort(file)}
 	address := url.URL{Path: path.Join("staff", g.Slug, file), RawQuery: "lecture"}
 	run.file = filepath.Join(r.Out, filepath.FromSlash(address.Path))
 	info, err := os.Stat(run.file)
-	if file == "" || isRace(e) || err != nil {
+	if file == "" || !run.Short && file != e.Trace || isRace(e) || err != nil {
 		return nil
 	}
 	run.Href = address.String()

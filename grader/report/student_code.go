@@ -51,18 +51,24 @@ func (r *Report) code(p *program, staff string) error {
 		return err
 	}
 	for each := g; each != nil; each = each.Other {
+		prefix := "" // see gradeView
+		if each != g {
+			prefix = string(each.Ground) + "-"
+		}
 		for t, e := range each.Failures() {
 			if e.Trace == "" {
 				continue
 			}
 			err := writePage("beside.html", filepath.Join(staff, filepath.FromSlash(beside(e.Trace))), map[string]any{
-				"Test":   t.Test,
-				"Seed":   e.Seed,
-				"Trace":  path.Base(e.Trace),
-				"Code":   above(e.Trace) + codePage,
-				"Places": p.places(e),
-				"Calls":  p.calls(),
-				"Files":  slices.Sorted(maps.Keys(texts)),
+				"Student": decision.NameOf(g),
+				"Back":    above(e.Trace) + "index.html#" + prefix + t.Test,
+				"Test":    t.Test,
+				"Seed":    e.Seed,
+				"Trace":   path.Base(e.Trace),
+				"Code":    above(e.Trace) + codePage,
+				"Places":  p.places(e),
+				"Calls":   p.calls(),
+				"Files":   slices.Sorted(maps.Keys(texts)),
 			})
 			if err != nil {
 				return err

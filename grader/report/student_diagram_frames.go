@@ -105,11 +105,16 @@ func (p *gradePage) Frames(e marks.Evidence) (frames []frame) {
 	return frames
 }
 
-// diagramsOf returns the files with diagrams of a failure. A diagram cannot show a data race.
+// diagramsOf returns the diagrams of a failure that a page shows. A diagram cannot show a data race.
 func diagramsOf(e marks.Evidence) []string {
 	if isRace(e) {
 		return nil
 	}
+	return diagramFiles(e)
+}
+
+// diagramFiles returns all of a failure's files that contain a diagram.
+func diagramFiles(e marks.Evidence) []string {
 	return slices.DeleteFunc(append(slices.Clone(e.Files), e.Trace), func(file string) bool {
 		return path.Ext(file) != ".html"
 	})

@@ -38,7 +38,7 @@ func commandsOf(g *marks.Grade) map[string]string {
 	commands := make(map[string]string)
 	for ; g != nil; g = g.Other {
 		for _, e := range g.AllEvidence() {
-			for _, name := range diagramsOf(*e) {
+			for _, name := range diagramFiles(*e) {
 				commands[name] = e.Again
 			}
 		}

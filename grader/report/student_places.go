@@ -173,6 +173,7 @@ type diagramEvent struct {
 	Reply  bool
 	Cause  int64 // the event before it, such as the sending of a message
 	Method int   // an index in Words
+	Key    int   // an index in Words; the rule of a violation
 }
 
 // readDiagram returns what the text of a diagram contains. The student's code could write it, so everything may be

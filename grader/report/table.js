@@ -103,6 +103,9 @@ addEventListener("click", event => {
   go(link.search);
 });
 addEventListener("popstate", show);
+addEventListener("message", ({source, data}) => { // keys that are pressed in the diagram don't reach this page
+  if (data.escape && source === byId("lecture").querySelector("iframe")?.contentWindow) byId("lecture").close();
+});
 onKey("/", () => {
   byId("students").scrollIntoView();
   form.elements.q.focus();

@@ -25,6 +25,7 @@ export function summary(view) {
   const gone = known.length === 1 && view.Nodes[known[0]]?.Here && !view.Nodes[known[0]].Process;
   const parts = [followers.size === 1 && known.length === 1 ? `The coordinator is node ${known[0]}${gone ? ", which is down. No node has noticed it yet" : ""}.`
     : known.length ? `The nodes disagree: ${known.map((c) => `for ${followers.get(c).join(", ")} the coordinator is ${c}`).join("; ")}.` : "There is no coordinator."];
+  if (known.length > 1 && !view.Groups?.length) parts.push("No partition separates them, but they may take a while to notice each other.");
   if (holders.length) parts.push(`The nodes ${holders.join(" and ")} hold the lock at the same time!`);
   return parts.join(" ");
 }

@@ -218,6 +218,7 @@ func testPageOfElections(t *testing.T, r *running, page *browsertest.Tab) {
 	require.NoError(t, r.Partition([]int{0, 1})) // the others are one more group
 	page.Until(`document.getElementById("status").textContent
 		.includes("disagree: for 0, 1 the coordinator is 1; for 2 the coordinator is 2")`)
+	require.NotContains(t, page.Text("#status"), "No partition")
 	page.Until(`document.querySelectorAll(".node.leader").length === 2`)
 	page.Keep("two.png")
 	require.Empty(t, page.Complaints())
