@@ -19,6 +19,7 @@ import (
 	"distlabs/grader/trial/trialtest"
 	"distlabs/labrpc/cmd/support/browsertest"
 	"distlabs/labrpc/cmd/support/testrun"
+	"distlabs/labrpc/explore"
 	"distlabs/labrpc/simtest"
 )
 
@@ -100,20 +101,18 @@ func TestRunsCanBePlayed(t *testing.T) {
 	}
 }
 
-// wrongAtViolation lists the states that the picture of a violation shows differently than the diagram's trace, or than
-// the nodes that are passed to it.
+// wrongAtViolation lists the states that the picture of a violation shows wrongly. It takes the right ones from the nodes
+// that are passed to it, or else from the diagram's trace. The commit index is left out, because the picture doesn't
+// draw it, and each observer estimates it differently.
 const wrongAtViolation = `(nodes => {
-	const data = read(document.getElementById("data").textContent), {run} = runOf(data), wrong = [];
-	const compare = (node, key, value) => {
-		const shown = run.moments[run.wrong.moment].nodes[node], is = shown.states[key];
-		if (!shown.down && is !== value) wrong.push([run.names[node], key, is, "instead of", value].join(" "));
-	};
-	run.names.forEach((_, node) => {
-		const last = data.events.findLastIndex((e, i) => e.node === node && i <= data.violation);
-		if (last >= 0) statesAt(data, last).forEach((value, key) => compare(node, key, value));
-	});
-	nodes?.forEach(({states}, node) => states?.forEach(({Key, Value}) => compare(node, Key, Value)));
-	return wrong.join("; ");
+	const data = read(document.getElementById("data").textContent), {run} = runOf(data);
+	return run.moments[run.wrong.moment].nodes.flatMap(({down, states}, node) => {
+		const last = data.events.findLastIndex(e => e.node === node), right = last < 0 ? new Map() : statesAt(data, last);
+		for (const {Key, Value} of nodes[node].states ?? []) right.set(Key, Value);
+		return Object.entries(states)
+			.filter(([key, value]) => !down && key !== "commit index" && right.has(key) && right.get(key) !== value)
+			.map(([key, value]) => [run.names[node], key, value, "instead of", right.get(key)].join(" "));
+	}).join("; ");
 })(%s)`
 
 // A violation ends a short run in the middle of a step. The last picture must still show what that step has changed.
@@ -142,7 +141,8 @@ func TestCostlyThePictureOfAViolationHasTheLastStates(t *testing.T) {
 				require.NoError(t, os.WriteFile(file, diagram, 0o666))
 
 				// Without checkers, the same steps run to their end, and show the states that only the test can see.
-				whole, err := p.Ask(simtest.Request{Seed: 1, Steps: failed.Steps, Unchecked: true})
+				steps := append(failed.Steps, explore.Step{Kind: explore.Wait, At: failed.Failure.At})
+				whole, err := p.Ask(simtest.Request{Seed: 1, Steps: steps, Unchecked: true})
 				require.NoError(t, err)
 				nodes, err := json.Marshal(whole.Nodes)
 				require.NoError(t, err)
@@ -150,7 +150,9 @@ func TestCostlyThePictureOfAViolationHasTheLastStates(t *testing.T) {
 				require.Empty(t, page.Eval(fmt.Sprintf(wrongAtViolation, nodes)))
 				if name == "late-grant" {
 					page.Click("#moment")
-					require.Equal(t, 2, page.Count(`#picture .place[aria-label$="has the lock"]`))
+					page.Keep("two-holders.png")
+					require.Equal(t, 2.0, page.Eval(`[...document.querySelectorAll("#picture svg text")]
+						.filter(e => e.textContent === "has the lock").length`))
 				}
 			})
 		}
