@@ -33,15 +33,9 @@ func TestCostlyTheGuideAddsALab(t *testing.T) {
 			require.NoError(t, os.Chmod(filepath.Join(dir, name), info.Mode()))
 		}
 	}
-	sh(`git init -q -b main
-		git config user.name 'Course Staff'
-		git config user.email staff@example.org
-		git config maintenance.auto false
-		git add -A
-		git commit -qm course
-		git branch updates`)
 
-	sh(`.ci/walkthrough <grader/docs/maintainers/adding-a-lab.md`)
+	sh(`.ci/walkthrough <grader/docs/maintainers/adding-a-lab.md
+		git branch updates HEAD~1`)
 	require.Empty(t, sh(`git diff --name-only --diff-filter=a updates`), "the guide only adds files")
 	require.Empty(t, sh(`git status --porcelain`))
 	require.Contains(t, sh(`cat out/trials/lab6-twophase/grades.csv`), "\nlab6-twophase,10,10,")
