@@ -22,8 +22,12 @@ func (g *Grading) markReplaced(grade *marks.Grade, sub *handin.Submission, missi
 		used := partsBelow(g.Course.Labs, part.Name, func(p marks.Part) []string { return p.On })
 		isUsed := func(name string) bool { return slices.Contains(used, name) }
 		hasStub, hasOwnCode := false, false
+		needed := &handin.Submission{Files: maps.Clone(sub.Files)}
 		for _, name := range slices.Sorted(maps.Keys(stubs)) {
 			marked := source.MarkedParts(string(stubs[name]))
+			if len(marked) > 0 && !slices.ContainsFunc(marked, isUsed) {
+				delete(needed.Files, name)
+			}
 			standsIn := slices.Contains(sub.StandIns, name)
 			if standsIn && slices.ContainsFunc(marked, isUsed) && !slices.Contains(missing, name) {
 				part.Replaced = append(part.Replaced, name)
@@ -39,6 +43,7 @@ func (g *Grading) markReplaced(grade *marks.Grade, sub *handin.Submission, missi
 			}
 		}
 		part.OnlyStubs = hasStub && !hasOwnCode
+		part.Files = needed.Digest()
 	}
 	return nil
 }

@@ -23,9 +23,12 @@ func TestCanvasGroupsGetNoSilentZeros(t *testing.T) {
 		o.gradeClass(groupsBook, "2021-03-01")
 		return o
 	}
-	o := grade("pair1", "brookben")
+	o := grade("adlerada", "brookben")
 	require.NotContains(t, o.warnings, "hand_in")
 	require.Equal(t, []int{10, 10, 0, 0, 0}, o.finalPoints())
+
+	o = grade("pair1", "brookben")
+	require.Equal(t, []int{10, 10, held, held, held}, o.finalPoints())
 
 	o = grade("pair1", "pair2", "colecleo", "dunndan")
 	require.Contains(t, o.warnings, "hand_in")
@@ -61,7 +64,8 @@ func TestConfirmedZerosLastUntilAnotherGroupSubmits(t *testing.T) {
 	o := newOffice(t)
 	o.gradeUploads(groupsBook, "pair1_1_9001", "pair2_2_9002")
 	o.confirm("")
-	require.Equal(t, []int{10, 10, 10, 0, 0}, o.gradeUploads(groupsBook, "pair1_1_9001", "pair2_2_9003", "colecleo_LATE_3_9004"))
+	require.Equal(t, []int{10, 10, held, 0, 0}, o.gradeUploads(groupsBook, "pair1_1_9001", "pair2_2_9003", "colecleo_LATE_3_9004"),
+		"only the late upload is held, because its time is unknown")
 	for i := range 2 {
 		require.Equal(t, []int{10, 10, 10, held, held}, o.gradeUploads(groupsBook, "pair1_1_9001", "pair2_2_9003", "pair3_3_9005"))
 		require.Equal(t, i == 0, strings.Contains(o.warnings, "pair3"), "the upload that ended the confirmation is named once")

@@ -3,7 +3,6 @@ package class
 import (
 	"context"
 	"path/filepath"
-	"strings"
 	"testing"
 	"time"
 
@@ -54,7 +53,10 @@ func (o *office) gradeClass(roster, deadline string) *Class {
 	if !o.uncertain {
 		require.NoError(o, c.Preview.Err())
 	}
-	o.warnings = strings.Join(c.Preview.warnings, "\n")
+	o.warnings = ""
+	for _, w := range c.Preview.warnings {
+		o.warnings += w.Text() + "\n"
+	}
 	o.publish(c)
 	return c
 }
@@ -74,6 +76,11 @@ func (o *office) setPoints(student string, points int) {
 }
 
 func (o *office) confirm(student string) {
+	if student == "" {
+		_, _, err := o.open(false).ConfirmForClass("")
+		require.NoError(o, err)
+		return
+	}
 	_, _, err := o.open(false).Replace(student)
 	require.NoError(o, err)
 }

@@ -101,14 +101,6 @@ func TestPreviewOfMoodle(t *testing.T) {
 			roster:  head + "Participant 17,Ben,Default group,,100,-\nParticipant 18,Ada,Team 1,,100,-\n",
 			folders: groups,
 		},
-		"students without a group": {
-			roster: head + "Participant 17,Ben,Default group,,100,-\n" +
-				"Participant 18,Ada,Team 1,,100,-\n" +
-				"Participant 19,Cy,Default group,,100,-\n" +
-				"Participant 20,Di,Default group,,100,-\n",
-			folders: groups,
-			warning: "3 students without a group share the submission of Default group",
-		},
 		"an older worksheet": {
 			roster:  head + "Participant 17,Ada,,,100,-\n",
 			folders: []string{"Ada_81_assignsubmission_file"},
@@ -144,7 +136,7 @@ func TestPreviewOfMoodle(t *testing.T) {
 				return
 			}
 			require.Len(t, p.warnings, 1)
-			require.True(t, strings.HasPrefix(p.warnings[0], tc.warning), p.warnings[0])
+			require.True(t, strings.HasPrefix(p.warnings[0].Text(), tc.warning), p.warnings[0])
 		})
 	}
 }

@@ -40,20 +40,22 @@ type pupil struct {
 	commented     bool // the staff have written a comment
 
 	// In the report.
-	exported  work           // the student's file in the last export
-	last      work           // the last file that the report has graded and still stores
-	counted   bool           // the last course grade has counted a grade by hand
-	inExport  bool           // false if the report has kept that file from an earlier attempt
-	timed     string         // the last file that was graded together with its true time
-	owner     int            // the partner at the last grading
-	wasGraded bool           // a grading has had a submission for the student
-	inTime    bool           // at the last grading, the student or a partner had an extension
-	missed    bool           // the last export was confirmed to be complete, and had no file for the student
-	corrected string         // the file for which there is a correction
-	overrides map[string]int // of the student's submission, by test
-	absent    map[string]int // overrides that were made without a submission
-	replaced  bool           // the staff have used -replace
-	released  bool           // the staff have confirmed the points with -replace
+	exported  work              // the student's file in the last export
+	last      work              // the last file that the report has graded and still stores
+	counted   bool              // the last course grade has counted a grade by hand
+	inExport  bool              // false if the report has kept that file from an earlier attempt
+	timed     string            // the last file that was graded together with its true time
+	owner     int               // the partner at the last grading
+	wasGraded bool              // a grading has had a submission for the student
+	inTime    bool              // at the last grading, the student or a partner had an extension
+	missed    bool              // the last export was confirmed to be complete, and had no file for the student
+	corrected string            // the file for which there is a correction
+	overrides map[string]int    // of the student's submission, by test
+	madeFor   map[string]string // the file for which each of these overrides was made
+	accepted  string            // the last file for which the staff used -replace
+	absent    map[string]int    // overrides that were made without a submission
+	replaced  bool              // the staff have used -replace
+	released  bool              // the staff have confirmed the points with -replace
 
 	shown   [2]string // the entry in the last roster that the report has read
 	stale   bool      // a person has changed something on the platform since
@@ -109,6 +111,7 @@ func newSemester(t *testing.T, toy *trial.Course, seed uint64) *semester {
 	}
 	for i := range pupilNames {
 		p := &pupil{partner: i, owner: i, overrides: make(map[string]int), absent: make(map[string]int)}
+		p.madeFor = make(map[string]string)
 		p.name = pupilNames[i] + " Ny"
 		p.address = fmt.Sprintf("s%d@example.org", i)
 		p.number = 600 + i

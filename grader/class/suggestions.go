@@ -7,6 +7,7 @@ import (
 
 	"distlabs/grader/disk"
 	"distlabs/grader/internal/fileop"
+	"distlabs/grader/internal/warning"
 	"distlabs/grader/people"
 	"distlabs/grader/say"
 )
@@ -75,7 +76,7 @@ func (c *Class) keepEdits(file string) error {
 	for n := 2; disk.Exists(saved); n++ {
 		saved = filepath.Join(c.Out, fmt.Sprintf("earlier-roster-%d.csv", n))
 	}
-	c.Preview.warnings = append(c.Preview.warnings, fmt.Sprintf("%s had other matches, so it was moved to %s. "+
+	c.Preview.warnings = append(c.Preview.warnings, warning.SavedRoster.Textf("%s had other matches, so it was moved to %s. "+
 		"If you entered them, pass that file with -roster", file, saved))
 	return fileop.Rename(file, saved)
 }

@@ -124,6 +124,7 @@ func (c *Class) recordListings() {
 		} else if isDue && c.hasLostRecord(h) && !c.needsNoFetch(i) {
 			facts.Listing.IsUnfetched = true
 			facts.Listing.IsRecordLost = true
+			facts.Listing.MayBeLate = c.ruleFor(i).FollowsDeadline()
 		}
 		c.submissions[h.ID] = facts
 	}

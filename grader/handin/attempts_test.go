@@ -1,6 +1,7 @@
 package handin
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -28,12 +29,6 @@ func TestVersionsOfASubmission(t *testing.T) {
 		for name := range strings.SplitSeq(names, "|") {
 			all = append(all, HandIn{Student: name})
 		}
-		warnings := Attempts(all)
-		if want == "" {
-			require.Empty(t, warnings, names)
-			continue
-		}
-		require.Len(t, warnings, 1, names)
-		require.True(t, strings.HasPrefix(warnings[0], want+" are treated as submissions from 2 students"), warnings[0])
+		require.Equal(t, want, strings.Join(slices.Concat(Attempts(all)...), ", "), names)
 	}
 }

@@ -105,10 +105,8 @@ func (o *Dates) Apply(handIns []HandIn, students []people.Team, roster string) (
 	if o.Deadline == "" {
 		d.from = fromCourse
 	}
-	if deadline := cmp.Or(o.Deadline, o.CourseDeadline); deadline != "" {
-		if d.deadline, err = ParseDeadline(deadline, d.zone); err != nil {
-			return nil, fmt.Errorf("%s: %w", d.from, err)
-		}
+	if d.deadline, err = o.General(); err != nil {
+		return nil, fmt.Errorf("%s: %w", d.from, err)
 	}
 	d.setGeneral()
 	if o.Extensions != "" {

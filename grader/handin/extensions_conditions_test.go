@@ -109,13 +109,14 @@ func TestAFormsTimestampDoesNotReplaceAnotherTime(t *testing.T) {
 		roster   people.Row
 		reading  sheet.Reading
 
-		day              int // of the time that counts; 0 if it is left to Moodle's worksheet
+		day              int // of the time that counts; 0 if there is none, or if it is left to Moodle's worksheet
 		isHeld, isWarned bool
 	}{
 		"later export":   {text: form, exported: on(13), day: 13, isHeld: true},
 		"same time":      {text: form, exported: on(9), day: 9},
 		"earlier export": {text: form, exported: on(8), day: 8, isHeld: true},
-		"no other time":  {text: form, day: 9, isWarned: true},
+		"no other time":  {text: form, isHeld: true},
+		"no extensions":  {text: "student,Submitted at,extension\nada,2025-10-09 10:00,", day: 9, isWarned: true},
 		"roster":         {text: form, roster: people.Row{HandedIn: "2025-10-13 10:00"}, day: 13, isHeld: true},
 		"Moodle":         {text: form, roster: people.Row{Modified: "Monday, 13 October 2025, 10:00 AM"}, isHeld: true},
 		"older report":   {text: form, exported: on(13), reading: sheet.Lenient, day: 9},

@@ -42,6 +42,10 @@ type history struct {
 	Commented string        `json:"commented,omitempty"` // the timedKey of an entry with our grade and another comment
 	Arrived   *arrival      `json:"arrived,omitempty"`   // nil until a roster shows a grade
 
+	// UnseenSince is when a row was first written after the gradebook's download. Unlike the row's own time, it stays the
+	// same when further commands repeat the row. Old histories lack it.
+	UnseenSince time.Time `json:"unseen_since,omitzero"`
+
 	// The decisions of Report.Replace count as long as the platform shows the same entry, submission or attempt.
 	Replace  string `json:"replace,omitempty"`  // the key of an entry that may be replaced
 	Without  string `json:"without,omitempty"`  // the key of a submission that the result does not need
@@ -142,6 +146,16 @@ func (h *history) lastRow() (last sentRow) {
 		}
 	}
 	return last
+}
+
+// firstWrittenAfter returns when a row was first written after the gradebook's download, or zero.
+func (h *history) firstWrittenAfter(download time.Time) time.Time {
+	for _, at := range []time.Time{h.UnseenSince, h.lastRow().At} {
+		if at.After(download) {
+			return at
+		}
+	}
+	return time.Time{}
 }
 
 // add adds a row of a file, or updates its time.

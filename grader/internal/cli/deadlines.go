@@ -8,6 +8,7 @@ import (
 
 	"distlabs/grader/class"
 	"distlabs/grader/internal/settings"
+	"distlabs/grader/internal/warning"
 	"distlabs/grader/marks"
 	"distlabs/grader/say"
 	"distlabs/grader/trial"
@@ -50,8 +51,8 @@ func (g *gradeOptions) warnAboutKeptDeadline(lab *marks.Lab) {
 	if g.CourseDeadline != "" {
 		kept += " (" + g.CourseDeadline + ")"
 	}
-	fmt.Fprintf(os.Stderr, "warning: the report's parts no longer share a deadline in %s, so the regrade keeps %s. "+
-		"To use the new dates, run grade with -parts once for each deadline\n", settings.File, kept)
+	fmt.Fprintln(os.Stderr, warning.KeptDeadline.Textf("the report's parts no longer share a deadline in %s, so the regrade keeps %s. "+
+		"To use the new dates, run grade with -parts once for each deadline", settings.File, kept))
 }
 
 // warnAboutSplitLab prints a warning if an autograder covers parts with different deadlines.
@@ -60,8 +61,8 @@ func warnAboutSplitLab(course *trial.Course, lab *marks.Lab) {
 	if len(schedule) < 2 {
 		return
 	}
-	fmt.Fprintf(os.Stderr, "warning: this autograder treats parts of %s with different deadlines as one assignment. "+
-		"To make one for each deadline, rerun the command with:\n", lab.Dir)
+	fmt.Fprintln(os.Stderr, warning.SplitAutograder.Textf("this autograder treats parts of %s with different deadlines as one assignment. "+
+		"To make one for each deadline, rerun the command with:", lab.Dir))
 	for _, a := range schedule {
 		fmt.Fprintf(os.Stderr, "  -parts %s (%s)\n", strings.Join(a.Parts, ","), a.When())
 	}

@@ -84,6 +84,9 @@ func (g *gradeCommand) Run(ctx context.Context, program *Program, course *trial.
 func (g *gradeOptions) findClass(
 	ctx context.Context, program *Program, course *trial.Course, writesReport bool,
 ) (*class.Class, error) {
+	if err := checkReleasedTests(ctx, course); err != nil {
+		return nil, err
+	}
 	g.UseSettings(course)
 	lab, err := g.GradedLab(course)
 	if err != nil {

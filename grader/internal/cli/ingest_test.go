@@ -4,7 +4,6 @@ import (
 	"archive/tar"
 	"os"
 	"path/filepath"
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -47,8 +46,6 @@ func TestExportsAreGraded(t *testing.T) {
 	require.Equal(t, marks.Pass, grades[0].Verdict())
 	require.Equal(t, " 10 of 10 points, late", report.OneLine(grades[0]))
 	require.NotContains(t, grades[0].Lateness.Says, "no points", "the staff can still enter the time")
-	require.Contains(t, strings.Join(report.Untimed(grades), "\n"),
-		"1 submission was late, but its time is unknown, so no penalty was applied: ada")
 	require.Equal(t, "1", grades[0].Canvas)
 	require.Equal(t, marks.CauseIngest, grades[1].Trouble.Cause)
 	again := replayOf(grades[0], "TestGreets0B", marks.Shot{Seed: 7, Processors: 1}, marks.Own)

@@ -65,6 +65,7 @@ func runScripts(t *testing.T, dir string, prepare func(*testscript.Env) error) {
 			"append":      appendFile,
 			"copy-course": copyToy,
 			"fake-report": writeReport,
+			"follow":      followAdvice,
 			"git-date":    commitAt,
 			"grep-tree":   grepTree,
 			"recipe":      runRecipe,
@@ -84,6 +85,21 @@ func replaceText(ts *testscript.TestScript, _ bool, args []string) {
 		ts.Fatalf("%s does not contain %q", file, old)
 	}
 	ts.Check(os.WriteFile(ts.MkAbs(file), []byte(strings.Replace(text, old, replacement, 1)), 0o644))
+}
+
+// printedCommand matches a command that the grader suggests, without the program's name.
+var printedCommand = regexp.MustCompile("(?:`|: )(?:go run \\./)?grader ([^`\n]+)")
+
+func followAdvice(ts *testscript.TestScript, _ bool, args []string) {
+	for _, found := range printedCommand.FindAllStringSubmatch(ts.ReadFile("stdout"), -1) {
+		if regexp.MustCompile(args[0]).MatchString(found[1]) {
+			command := "grader " + strings.NewReplacer(args[1:]...).Replace(found[1])
+			ts.Logf("> %s", command)
+			ts.Check(ts.Exec("sh", "-c", command))
+			return
+		}
+	}
+	ts.Fatalf("no printed command matches %s", args[0])
 }
 
 func copyToy(ts *testscript.TestScript, _ bool, _ []string) {

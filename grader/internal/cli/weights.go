@@ -7,6 +7,7 @@ import (
 
 	"distlabs/grader/disk"
 	"distlabs/grader/internal/settings"
+	"distlabs/grader/internal/warning"
 	"distlabs/grader/marks"
 	"distlabs/grader/trial"
 )
@@ -41,8 +42,8 @@ func missingWeights(c *trial.Course, pattern *regexp.Regexp, labs ...marks.Lab) 
 // warnAboutWeights prints the advice of [missingWeights].
 func warnAboutWeights(c *trial.Course, pattern *regexp.Regexp, labs ...marks.Lab) error {
 	advice, err := missingWeights(c, pattern, labs...)
-	for _, sentence := range advice {
-		fmt.Fprintln(os.Stderr, "warning:", sentence)
+	for _, w := range warning.UnweightedTest.Each(advice) {
+		fmt.Fprintln(os.Stderr, w)
 	}
 	return err
 }

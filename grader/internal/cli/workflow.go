@@ -12,6 +12,7 @@ import (
 
 	"distlabs/grader/class"
 	"distlabs/grader/disk"
+	"distlabs/grader/internal/warning"
 	"distlabs/grader/marks"
 	"distlabs/grader/trial"
 	"distlabs/labrpc/cmd/support/goversion"
@@ -101,8 +102,8 @@ func writeWorkflow(w io.Writer, c *trial.Course, lab *marks.Lab, parts []string)
 // warnAboutReference warns if a public autograder can't follow the lab's graded_on setting.
 func warnAboutReference(lab *marks.Lab) {
 	if lab.Counts == marks.Reference || lab.Counts == marks.Better {
-		fmt.Fprintf(os.Stderr, "warning: these tests always run on the student's own %s, despite graded_on: %s, "+
-			"because including our solution would publish it\n", strings.Join(lab.On, " and "), lab.Counts)
+		fmt.Fprintln(os.Stderr, warning.AutograderGround.Textf("these tests always run on the student's own %s, despite graded_on: %s, "+
+			"because including our solution would publish it", strings.Join(lab.On, " and "), lab.Counts))
 	}
 }
 

@@ -67,7 +67,7 @@ func (s summary) isReplacedBy(lists []*List, folder string) bool {
 		refused = append(refused, l.refusedDigests()...)
 		for _, r := range l.Repositories {
 			names = append(names, r.Name)
-			urls = append(urls, digest(location(r.URL)))
+			urls = append(urls, digest(Location(r.URL)))
 		}
 	}
 	for _, name := range s.Names {
@@ -97,7 +97,7 @@ func (l *List) refusedDigests() (all [][]string) {
 		var digests []string
 		for _, word := range strings.FieldsFunc(anyLogin.ReplaceAllString(withoutComment(one.text), "://"), isPunctuation) {
 			if addressStart.MatchString(word) {
-				digests = append(digests, digest(location(word)))
+				digests = append(digests, digest(Location(word)))
 			}
 		}
 		if digests == nil {

@@ -89,8 +89,8 @@ func folderFor(address string) string {
 
 var hostAndPath = regexp.MustCompile(`^(?:[\w+]+://)?(?:[^/@]*@)?([^/:]+)[:/]+(.*)`)
 
-// location returns the same string for the usual ways to write one repository's URL, such as with ssh and with https.
-func location(address string) string {
+// Location returns the same string for the usual ways to write one repository's URL, such as with ssh and with https.
+func Location(address string) string {
 	address = withoutSuffix(strings.TrimPrefix(withoutPassword(address), "file://"))
 	if abs, err := filepath.Abs(address); err == nil && !strings.Contains(address, ":") {
 		return abs

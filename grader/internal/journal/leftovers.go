@@ -9,6 +9,7 @@ import (
 
 	"distlabs/grader/disk"
 	"distlabs/grader/internal/fileop"
+	"distlabs/grader/internal/warning"
 )
 
 // leftover is the name of a folder that couldn't be removed. It gets a number if there are several.
@@ -31,8 +32,8 @@ func Discard(path string) error {
 	if err := fileop.Rename(path, aside); err != nil {
 		return errors.Join(removeErr, err)
 	}
-	fmt.Fprintf(os.Stderr, "warning: some old files couldn't be deleted (%v). They are now in %s, and the next "+
-		"command will try again. Close any program that has them open.\n", removeErr, aside)
+	fmt.Fprintln(os.Stderr, warning.Leftovers.Textf("some old files couldn't be deleted (%v). They are now in %s, and the next "+
+		"command will try again. Close any program that has them open.", removeErr, aside))
 	return nil
 }
 

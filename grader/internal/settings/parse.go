@@ -161,7 +161,9 @@ func (p *parser) late(e entry, replaced *Late) (late *Late, omitted Late) {
 	if most, ok := keys["most"]; ok {
 		omitted.Most = 0
 		var percent bool
-		if late.Most, percent = p.amount(most, 1); percent != late.Percent && len(p.mistakes) == before {
+		if most.value.Value == "none" {
+			late.Most = 0
+		} else if late.Most, percent = p.amount(most, 1); percent != late.Percent && len(p.mistakes) == before {
 			p.fail(most, "per_day and most must both be points or both be percentages (%%)")
 		}
 	}
@@ -175,7 +177,9 @@ func (p *parser) late(e entry, replaced *Late) (late *Late, omitted Late) {
 	if until, ok := keys["until"]; ok {
 		omitted.Until = 0
 		var err error
-		if late.Until, err = handin.ParseLength(p.text(until)); err != nil {
+		if until.value.Value == "never" {
+			late.Until = 0
+		} else if late.Until, err = handin.ParseLength(p.text(until)); err != nil {
 			p.fail(until, "until must be a duration after the deadline, such as 7 days or 36h, got %q", until.value.Value)
 		} else if late.Until == 0 || late.Until < late.Grace {
 			p.fail(until, "until must be greater than 0 and at least as long as grace, got %q", until.value.Value)
