@@ -124,7 +124,7 @@ func (r *Review) completeDoubts(d *openDecision, rows []uploadRow) *openDecision
 	}
 	withCount("student", d).isOne = true
 	if !isShared {
-		d.Advice = first.advice + ", and run the command under the student's name. Then accept the points of all the others:"
+		d.Advice = first.advice + ", and run the command under the student's name. To accept the current points of all the others:"
 		d.Command = r.acceptAllCommand(first.cause.doubt)
 		return d
 	}

@@ -139,6 +139,6 @@ var Meanings = map[Kind]Meaning{
 	OldOverride: {
 		Effect: OtherWork,
 		Reason: "an override was made for files that the student has changed since",
-		Advice: "If the new files should get their own points, check the test's name",
+		Advice: "Decide whether the new files should get their own points. If so, note the test's name",
 	},
 }

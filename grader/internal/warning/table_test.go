@@ -49,7 +49,8 @@ var lists = map[string][]Kind{
 	"aboutGaps":             {MissingFetches},
 	"aboutUncovered":        {Doubt, OtherUpload},
 	"Outdated":              {OutdatedReport, OutdatedReport, OutdatedReport, OutdatedReport, OutdatedReport},
-	"readList":              {RepositoryList},
+	"readList":              {RepositoryList, Encoding},
+	"ignoreNewClones":       {LeftOut},
 	"withoutReplaced":       {RepositoryList},
 }
 
