@@ -27,8 +27,6 @@ type Lab struct {
 	Dir     string
 	Share   float64 // of the course grade, in percent
 	Reports []Report
-
-	UngradedBonus []string // the bonus parts that no report covers
 }
 
 // Max returns the sum of the maximum points of the lab's reports, without bonus points.
