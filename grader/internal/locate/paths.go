@@ -33,12 +33,6 @@ func Short(path string) string {
 	return path
 }
 
-// IsBelow reports whether path is dir or is inside it. Both must be absolute.
-func IsBelow(dir, path string) bool {
-	below, err := filepath.Rel(dir, path)
-	return err == nil && filepath.IsLocal(below)
-}
-
 // HasFiles reports whether a folder exists and is not empty.
 func HasFiles(dir string) bool {
 	entries, err := os.ReadDir(dir)

@@ -2,7 +2,6 @@ package main
 
 import (
 	"fmt"
-	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -155,11 +154,6 @@ func (o *outcome) command(name string) string {
 		cmd += " -race"
 	}
 	return cmd + o.job.lab.flagsFor(o.job.bin)
-}
-
-func exists(path string) bool {
-	_, err := os.Stat(path)
-	return err == nil
 }
 
 var verdictLine = regexp.MustCompile(`(?m)^( *)--- (PASS|SKIP): `)

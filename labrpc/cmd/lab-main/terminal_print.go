@@ -1,7 +1,6 @@
 package main
 
 import (
-	"fmt"
 	"os"
 	"strings"
 	"time"
@@ -75,12 +74,4 @@ func (s session) safe(text string) string {
 		}
 		return r
 	}, text)
-}
-
-// plural returns a number with its noun: "1 time", "3 times".
-func plural(n int, what string) string {
-	if n == 1 {
-		return fmt.Sprintf("%d %s", n, what)
-	}
-	return fmt.Sprintf("%d %ss", n, what)
 }
