@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"distlabs/labrpc/internal/work"
 )
 
 // needing returns a test whose runs violate a rule if these calls occur in this order. Random schedules
@@ -47,6 +49,23 @@ func TestSearch(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, callsOf(short.Steps), callsOf(same.Steps))
 	require.Zero(t, again, "the journal has all runs")
+}
+
+// A program that polls uses up the budget sooner, and its failure is still confirmed.
+func TestSearchPaysForPolls(t *testing.T) {
+	const budget = overdraft
+	runs := 0
+	test := needing(&runs, 17, 60, 199)
+	run := test.Run
+	test.Run = func(strategy Strategy, seed uint64) Outcome {
+		work.Add(budget * workPerEvent)
+		return run(strategy, seed)
+	}
+	s := Search{Test: test, Rule: "InOrder", Budget: budget}
+	short, err := s.Shorten(schedule(200), 1)
+	require.NoError(t, err)
+	require.Equal(t, Replays, short.Failed)
+	require.LessOrEqual(t, runs, 2+Replays)
 }
 
 // If the steps do not violate the rule again, the result says so.

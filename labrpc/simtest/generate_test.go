@@ -9,6 +9,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"distlabs/labrpc/internal/work"
 )
 
 // failsAfter returns a generator of runs with 40 steps. A run calls fail when it has taken all of the given steps.
@@ -58,6 +60,27 @@ func TestGeneratedFailureIsShortened(t *testing.T) {
 		require.Equal(t, rule, short.failure.Rule)
 		require.Equal(t, []string{"The steps:", "     0.000s  step 7", "     0.000s  step 31"}, short.failure.Short)
 	}
+}
+
+// A program that polls gets fewer runs for shortening, but it still fails.
+func TestShorteningPaysForPolls(t *testing.T) {
+	runs := 0
+	g := newGeneration(t, func(seed uint64) Generated {
+		generated := failsAfter(violate, 7, 31)(seed)
+		play := generated.Play
+		generated.Play = func(w *World, p *Plot) {
+			runs++
+			work.Add(shortenBudget * workPerCost / 4)
+			play(w, p)
+		}
+		return generated
+	}, new(journal))
+	require.True(t, g.search(100))
+	g.shorten()
+	require.Equal(t, 1+4, runs)
+	short, err := g.show()
+	require.NoError(t, err)
+	require.Equal(t, "Order", short.failure.Rule)
 }
 
 // If the story of a failure stays long, another run may have a shorter one.

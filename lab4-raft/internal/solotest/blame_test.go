@@ -79,3 +79,28 @@ func TestLeaderThatStepsDownEarly(t *testing.T) {
 		}), c.name)
 	}
 }
+
+// A refusal is blamed for a late election only if the server wasn't allowed to restart its timer then.
+func TestRefusalThatDeposesALeaderIsNotBlamed(t *testing.T) {
+	require.Equal(t, candidateAsksAll, ruleOf("4B", func(h *history) {
+		h.lead()
+		h.propose()
+		h.now += 10 * ms
+		h.exchange(bid(2, 5, empty), 5, false)
+		h.after(time.Second)
+	}))
+	require.Equal(t, onlyVotesDelay, ruleOf("4B", func(h *history) {
+		h.exchange(bid(1, 1, empty), 1, true)
+		h.now += 10 * ms
+		h.exchange(bid(2, 1, empty), 1, false)
+		h.after(time.Second)
+	}))
+}
+
+func TestSkippedTermIsNotAnEarlyElection(t *testing.T) {
+	require.Equal(t, newerTermTakenUp, ruleOf("4A", func(h *history) { h.exchange(entries(3, empty, 0), 4, false) }))
+	require.Equal(t, electionTimeouts, ruleOf("4A", func(h *history) {
+		h.exchange(entries(3, empty, 0), 3, true)
+		h.onGetState(4, false)
+	}))
+}
