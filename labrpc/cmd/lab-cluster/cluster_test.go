@@ -1,6 +1,7 @@
 package main
 
 import (
+	"archive/zip"
 	"bytes"
 	"encoding/json"
 	"fmt"
@@ -248,6 +249,21 @@ func TestService(t *testing.T) {
 	r.end()
 	r = startCluster(t, out, "-fresh", "-nodes", "1")
 	require.Equal(t, result{}, r.do("Get", "x", ""))
+}
+
+// A cluster starts from the disks that version 0.3 wrote, which hold a snapshot and later entries.
+// grader/testdata/frozen/README.md lists all frozen samples.
+func TestFrozenDisks(t *testing.T) {
+	skipInMakeTest(t)
+	t.Parallel()
+	sample, err := zip.OpenReader("testdata/frozen.zip")
+	require.NoError(t, err)
+	defer sample.Close()
+	out := t.TempDir()
+	require.NoError(t, os.CopyFS(out, sample))
+	r := startCluster(t, out)
+	require.Equal(t, result{"ab", 2}, r.do("Get", "x", ""))
+	require.Equal(t, result{strings.Repeat("0", 30_000), 3}, r.do("Get", "big", ""))
 }
 
 // A node that is paused or separated from the others cannot be the leader for long, and runs on afterwards.
