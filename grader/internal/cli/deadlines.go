@@ -51,8 +51,9 @@ func (g *gradeOptions) warnAboutKeptDeadline(lab *marks.Lab) {
 	if g.CourseDeadline != "" {
 		kept += " (" + g.CourseDeadline + ")"
 	}
-	fmt.Fprintln(os.Stderr, warning.KeptDeadline.Textf("the report's parts no longer share a deadline in %s, so the regrade keeps %s. "+
-		"To use the new dates, run grade with -parts once for each deadline", settings.File, kept))
+	fmt.Fprintln(os.Stderr, warning.KeptDeadline.Textf(
+		"the report's parts no longer share a deadline in %s, so the regrade keeps %s. "+
+			"To use the new dates, run grade with -parts once for each deadline", settings.File, kept))
 }
 
 // warnAboutSplitLab prints a warning if an autograder covers parts with different deadlines.
@@ -61,8 +62,9 @@ func warnAboutSplitLab(course *trial.Course, lab *marks.Lab) {
 	if len(schedule) < 2 {
 		return
 	}
-	fmt.Fprintln(os.Stderr, warning.SplitAutograder.Textf("this autograder treats parts of %s with different deadlines as one assignment. "+
-		"To make one for each deadline, rerun the command with:", lab.Dir))
+	fmt.Fprintln(os.Stderr, warning.SplitAutograder.Textf(
+		"this autograder treats parts of %s with different deadlines as one assignment. "+
+			"To make one for each deadline, rerun the command with:", lab.Dir))
 	for _, a := range schedule {
 		fmt.Fprintf(os.Stderr, "  -parts %s (%s)\n", strings.Join(a.Parts, ","), a.When())
 	}

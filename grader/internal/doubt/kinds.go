@@ -52,9 +52,9 @@ var Meanings = map[Kind]Meaning{
 	LateInMoodle: {
 		Effect: OtherPenalty,
 		Reason: "Moodle shows the upload as late, although its time in the worksheet is before the deadline",
-		Advice: "Check that the deadline is right, and that your Moodle profile has the course's time zone. " +
-			"Then download the grading worksheet again",
-		Flag: roster,
+		Advice: "The worksheet is in your Moodle profile's time zone. If that isn't the course's, convert the time, " +
+			"enter it " + enterTime,
+		Flag: extensions,
 	},
 	UnreadTime: {
 		Effect: OtherPenalty,

@@ -22,7 +22,8 @@ var (
 	mayRefuse      = anyWord(refusalWords)
 	refusesRequest = regexp.MustCompile(`(?i)(^|\pP|\b(but|then|and)\b)\s*((` + strings.Join(strings.Fields(aboutRequest), "|") +
 		`)\s+)*(` + strings.Join(strings.Fields(refusalWords), "|") + `|cancell?ed)(\PL|$)`)
-	grants    = anyWord(`approved granted genehmigt bewilligt aprobad[oa] approuvée? accordée? approvat[oa] aprovad[oa] goedgekeurd одобрено`)
+	grants = anyWord(`approved granted genehmigt bewilligt aprobad[oa] approuvée? accordée?
+		approvat[oa] aprovad[oa] goedgekeurd одобрено`)
 	labNumber = regexp.MustCompile(`(?i)\blab[ #_-]?(\d+)`)
 )
 
