@@ -21,12 +21,12 @@ func TestAnOlderRecordGetsItsDoubtsFromTheNextGrading(t *testing.T) {
 	older := strings.Replace(trialtest.ReadText(t, file), `"schema": 5`, `"schema": 4`, 1)
 	older = regexp.MustCompile(`"doubts": \[|"seen_at":`).ReplaceAllStringFunc(older, func(key string) string { return `"no ` + key[1:] })
 	require.NoError(t, os.WriteFile(file, []byte(older), 0o644))
-	o.deduct("Ada Adler")
-	require.Equal(t, []int{8, 10}, o.finalPoints()[:2])
+	o.deduct("Ben Brook")
+	require.Equal(t, []int{10, 8}, o.finalPoints()[:2])
 	require.Contains(t, trialtest.ReadText(t, file), `"schema": 5`)
 
 	o.gradeClass(groupsBook, "2021-03-01")
-	require.Equal(t, []int{8, held}, o.finalPoints()[:2])
+	require.Equal(t, []int{10, held}, o.finalPoints()[:2])
 }
 
 func TestOnlyAWholeNameMakesARepositoryAStudentsOwn(t *testing.T) {
