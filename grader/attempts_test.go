@@ -10,11 +10,11 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"distlabs/grader/handin"
+	"distlabs/grader/intake"
 	"distlabs/grader/labcheck"
 	"distlabs/grader/marks"
-	"distlabs/grader/trial/trialtest"
-	"distlabs/labrpc/cmd/support/attempt"
+	"distlabs/grader/runner/runnertest"
+	"distlabs/labrpc/tool/attempt"
 )
 
 // In the reference with only some parts, exactly these parts are begun, and the others are untouched.
@@ -32,7 +32,7 @@ func TestAttemptsOfTheReference(t *testing.T) {
 		for _, chosen := range choices {
 			written, files, err := labcheck.ReferenceWith(course, lab, chosen...)
 			require.NoError(t, err)
-			attempts, err := course.Attempts(handin.Of("ada", files), lab)
+			attempts, err := course.Attempts(intake.Of("ada", files), lab)
 			require.NoError(t, err)
 			for _, part := range partNames(lab) {
 				want := attempt.Untouched
@@ -47,12 +47,12 @@ func TestAttemptsOfTheReference(t *testing.T) {
 
 // An update never changes the stubs that a student already has, so those of every release must count as untouched.
 func TestStubsOfEveryReleaseAreUntouched(t *testing.T) {
-	trialtest.Slow(t)
+	runnertest.Slow(t)
 	course := theCourse(t)
 	git := func(args ...string) ([]byte, error) {
 		return exec.Command("git", append([]string{"-C", course.Root}, args...)...).Output()
 	}
-	versions := trialtest.ReadText(t, course.Path("grader/internal/cli/versions.txt"))
+	versions := runnertest.ReadText(t, course.Path("grader/cli/versions.txt"))
 	releases := regexp.MustCompile(`\b[0-9a-f]{7,40}\b`).FindAllString(versions, -1)
 	require.NotEmpty(t, releases)
 	for _, commit := range releases {
@@ -70,7 +70,7 @@ func TestStubsOfEveryReleaseAreUntouched(t *testing.T) {
 					}
 				}
 			}
-			untouched, err := course.Unwritten(handin.Of("ada", files), lab)
+			untouched, err := course.Unwritten(intake.Of("ada", files), lab)
 			require.NoError(t, err)
 			assert.Equal(t, partNames(lab), untouched, "the stubs of %s", commit)
 		}

@@ -16,7 +16,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"distlabs/grader/store/storetest"
+	"distlabs/grader/runner/store/storetest"
 )
 
 // classPrograms are the sample submissions that a class copies: two correct ones, two with a bug and one with a data race.

@@ -15,7 +15,7 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 	"github.com/stretchr/testify/require"
 
-	"distlabs/grader/trial/trialtest"
+	"distlabs/grader/runner/runnertest"
 	"distlabs/labrpc/cmd/support/testcache"
 )
 
@@ -24,13 +24,13 @@ func TestFrozenSamples(t *testing.T) { runOnSamples(t, "open.txtar") }
 
 // The stored decisions still apply when today's grader grades the class again.
 func TestCostlyFrozenSamples(t *testing.T) {
-	trialtest.Costly(t)
+	runnertest.Costly(t)
 	runOnSamples(t, "grade.txtar")
 }
 
 // runOnSamples runs a script in a copy of each sample. The condition [has:PATH] is true if the sample has that file.
 func runOnSamples(t *testing.T, script string) {
-	root := trialtest.Root(t)
+	root := runnertest.Root(t)
 	testcache.Folders(t, root) // the commands run in processes of their own
 	for _, sample := range unpackSamples(t) {
 		t.Run(filepath.Base(sample), func(t *testing.T) {
@@ -42,7 +42,7 @@ func runOnSamples(t *testing.T, script string) {
 					if err := os.CopyFS(e.WorkDir, os.DirFS(sample)); err != nil {
 						return err
 					}
-					return trialtest.ShareGoCaches(e)
+					return runnertest.ShareGoCaches(e)
 				},
 				Condition: func(name string) (bool, error) {
 					file, ok := strings.CutPrefix(name, "has:")

@@ -8,19 +8,19 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"distlabs/grader/disk"
+	"distlabs/grader/internal/disk"
 	"distlabs/grader/marks"
-	"distlabs/grader/trial/trialtest"
+	"distlabs/grader/runner/runnertest"
 )
 
 // An instructor follows "Adding a lab" in a new clone. The course's tests still pass, an update merges without a
 // conflict, and the manual's recipe brings back the lab as it was released.
 func TestCostlyTheGuideAddsALab(t *testing.T) {
-	trialtest.Costly(t)
+	runnertest.Costly(t)
 	if _, err := marks.FindLab(labs, "lab6-twophase"); err == nil {
 		t.Skip("this course already has the guide's lab")
 	}
-	root := trialtest.Root(t)
+	root := runnertest.Root(t)
 	dir := filepath.Join(root, "out", "_guide") // Go's build cache depends on the path, so it is the same each time
 	require.NoError(t, os.RemoveAll(dir))
 	t.Setenv("GIT_CONFIG_GLOBAL", os.DevNull)
@@ -29,7 +29,7 @@ func TestCostlyTheGuideAddsALab(t *testing.T) {
 	sh := func(script string) string { return runIn(t, dir, "bash", "-euo", "pipefail", "-c", script) }
 	for name := range strings.SplitSeq(runIn(t, root, "git", "ls-files", "-z", "--cached", "--others", "--exclude-standard"), "\x00") {
 		if info, err := os.Stat(filepath.Join(root, name)); err == nil && !info.IsDir() {
-			require.NoError(t, disk.WriteAll(dir, map[string][]byte{name: []byte(trialtest.ReadText(t, root, name))}))
+			require.NoError(t, disk.WriteAll(dir, map[string][]byte{name: []byte(runnertest.ReadText(t, root, name))}))
 			require.NoError(t, os.Chmod(filepath.Join(dir, name), info.Mode()))
 		}
 	}

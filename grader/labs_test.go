@@ -12,15 +12,16 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"distlabs/grader/disk"
-	"distlabs/grader/handin"
-	"distlabs/grader/internal/editorial"
-	"distlabs/grader/internal/settings"
+	"distlabs/grader/ci"
+	"distlabs/grader/grading"
+	"distlabs/grader/intake"
+	"distlabs/grader/internal/disk"
 	"distlabs/grader/interview"
 	"distlabs/grader/labcheck"
-	"distlabs/grader/machine"
 	"distlabs/grader/marks"
-	"distlabs/grader/trial/trialtest"
+	"distlabs/grader/marks/settings"
+	"distlabs/grader/runner"
+	"distlabs/grader/runner/runnertest"
 	"distlabs/labrpc/cmd/support/testcache"
 	labcourse "distlabs/labrpc/course"
 )
@@ -34,7 +35,7 @@ var randomOrder = regexp.MustCompile(`range map\[[^{]*\{`)
 func testsIn(t *testing.T, files []string) (names []string) {
 	t.Helper()
 	for _, file := range files {
-		for _, m := range testFunction.FindAllStringSubmatch(trialtest.ReadText(t, file), -1) {
+		for _, m := range testFunction.FindAllStringSubmatch(runnertest.ReadText(t, file), -1) {
 			names = append(names, m[1])
 		}
 	}
@@ -67,7 +68,7 @@ func TestTheTableIsTheSuite(t *testing.T) {
 		require.NoError(t, err)
 		have := testsIn(t, append(hidden, public...))
 		for _, file := range append(hidden, public...) {
-			require.NotRegexp(t, randomOrder, trialtest.ReadText(t, file),
+			require.NotRegexp(t, randomOrder, runnertest.ReadText(t, file),
 				"%s: a schedule repeats the first run of a test, so subtests need a fixed order: use a slice", file)
 		}
 		var want []string
@@ -105,7 +106,7 @@ func TestTheTableIsTheSuite(t *testing.T) {
 // The reference of each lab passes one plain run of each test, and the stubs fail each test with a message. make test
 // runs each lab by a command of its own.
 func TestReferenceAndStubs(t *testing.T) {
-	trialtest.Slow(t)
+	runnertest.Slow(t)
 	for _, lab := range labs {
 		t.Run(lab.Dir, func(t *testing.T) {
 			course := theCourse(t)
@@ -118,7 +119,7 @@ func TestReferenceAndStubs(t *testing.T) {
 				Course:  course,
 				Lab:     lab.Plain(),
 				Plan:    marks.Plan{Runs: 1, Salt: settings.DefaultSalt},
-				Jobs:    machine.Here().Jobs(lab.Limits.Memory),
+				Jobs:    runner.ThisMachine().Jobs(lab.Limits.Memory),
 				Quick:   true,
 				Scratch: t.TempDir(),
 				Out:     t.Output(),
@@ -173,7 +174,7 @@ func TestHandoutsKeepTheirPromises(t *testing.T) {
 		for _, parts := range [][]string{nil, {lab.Parts[0].Name}} { // graded with -parts
 			some, err := lab.Only(parts)
 			require.NoError(t, err)
-			broken, err := labcheck.BrokenPromises(course, some)
+			broken, err := grading.BrokenPromises(course, some)
 			require.NoError(t, err)
 			for _, sentence := range broken {
 				t.Error(sentence)
@@ -208,7 +209,7 @@ func TestMixOfTheTable(t *testing.T) {
 		for test := range lab.Tests() {
 			runs, races := plan.RunsOf(test), 0
 			for run := range runs {
-				shot := plan.Shot(lab, test, run)
+				shot := plan.Config(lab, test, run)
 				if shot.Race {
 					races++
 				}
@@ -234,7 +235,7 @@ func TestEachTestSaysWhatItDemands(t *testing.T) {
 		for test := range course.Labs[i].Tests() {
 			about := tests[test.Name].About
 			require.NotEmpty(t, about, "add a comment above %s that tells students what it demands", test.Name)
-			if editorial.Requested() {
+			if ci.IsEditorial() {
 				require.Regexp(t, `^[A-Z0-9][^\n]{20,}[.)]$`, about, test.Name)
 			}
 		}
@@ -249,7 +250,7 @@ func TestLabsStandOnEarlierOnes(t *testing.T) {
 			require.True(t, before[on], "%s builds on %s", lab.Dir, on)
 		}
 		if len(lab.On) > 0 {
-			require.Contains(t, []marks.Ground{marks.Own, marks.Reference, marks.Better}, lab.Counts, lab.Dir)
+			require.Contains(t, []marks.Base{marks.Own, marks.Reference, marks.Better}, lab.Counts, lab.Dir)
 		} else {
 			require.Empty(t, lab.Counts, "%s builds on no other lab", lab.Dir)
 		}
@@ -264,7 +265,7 @@ func TestTopicsOfAllParts(t *testing.T) {
 		topics, err := interview.ReadTopics(course.Path("solutions/" + lab.Dir + "/interview.md"))
 		require.NoError(t, err)
 		for _, part := range lab.Parts {
-			if topics[part.Name] == nil && !editorial.Requested() {
+			if topics[part.Name] == nil && !ci.IsEditorial() {
 				continue
 			}
 			require.NotNil(t, topics[part.Name], "add a question about %s to solutions/%s/interview.md", part.Name, lab.Dir)
@@ -279,7 +280,7 @@ func TestTopicsOfAllParts(t *testing.T) {
 
 // In each lab, the stub stands in for any file that is missing.
 func TestEachMissingFileIsItsStub(t *testing.T) {
-	trialtest.Slow(t)
+	runnertest.Slow(t)
 	course := theCourse(t)
 	for i := range course.Labs {
 		lab := &course.Labs[i]
@@ -292,7 +293,7 @@ func TestEachMissingFileIsItsStub(t *testing.T) {
 			}
 			dir := t.TempDir()
 			require.NoError(t, disk.ReplaceAll(dir, files))
-			sub, err := course.Read(handin.At(dir), lab)
+			sub, err := course.Read(intake.At(dir), lab)
 			require.NoError(t, err)
 			require.Empty(t, sub.Deleted, "without %s", missing)
 			if len(sub.StandIns) > 0 || filepath.Base(missing) != "doc.go" {

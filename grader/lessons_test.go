@@ -11,13 +11,13 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"distlabs/grader/trial/trialtest"
-	"distlabs/labrpc/cmd/support/browsertest"
+	"distlabs/grader/runner/runnertest"
+	"distlabs/labrpc/tool/browsertest"
 )
 
 // A release has the lessons of its parts, and its first page lists them.
 func TestAReleaseHasTheLessonsOfItsParts(t *testing.T) {
-	trialtest.Slow(t)
+	runnertest.Slow(t)
 	dir := siteOf(t, "labs: {lab4-raft: {parts: {4A: {}, 4B: {}, 4P: {}}}}")
 	want := []string{"lab4-missing-entry.html", "lab4-figure-8.html", "lab4-second-proposer.html"}
 
@@ -27,7 +27,7 @@ func TestAReleaseHasTheLessonsOfItsParts(t *testing.T) {
 	}
 	require.ElementsMatch(t, want, released)
 	link := regexp.MustCompile(`"lesson"><a href="handouts/lessons/([^"]+)"`)
-	for _, m := range link.FindAllStringSubmatch(trialtest.ReadText(t, filepath.Join(dir, "index.html")), -1) {
+	for _, m := range link.FindAllStringSubmatch(runnertest.ReadText(t, filepath.Join(dir, "index.html")), -1) {
 		listed = append(listed, m[1])
 	}
 	require.Equal(t, want, listed)
@@ -78,7 +78,7 @@ const flawsOfAStop = `(() => {
 // button on two phones in dark mode. The flag -update draws the picture of the README again.
 func TestCostlyLessonsInABrowser(t *testing.T) {
 	if !*update {
-		trialtest.Costly(t)
+		runnertest.Costly(t)
 	}
 	b := browsertest.Open(t)
 	dir := siteOf(t, allLabs)
@@ -88,7 +88,7 @@ func TestCostlyLessonsInABrowser(t *testing.T) {
 	for _, page := range lessonsIn(t, dir) {
 		name := strings.TrimSuffix(filepath.Base(page), ".html")
 		var pictures struct{ Stops []json.RawMessage }
-		text := trialtest.ReadText(t, filepath.Join("..", "handouts", "lessons", name+".pictures.json"))
+		text := runnertest.ReadText(t, filepath.Join("..", "handouts", "lessons", name+".pictures.json"))
 		require.NoError(t, json.Unmarshal([]byte(text), &pictures))
 		stops := len(pictures.Stops) + 2 // the question and the command
 

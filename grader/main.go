@@ -18,7 +18,7 @@
 //	report  report/report.go   writes the pages and the files with grades
 //
 // Package internal/cli implements the commands, one in each file. Those that grade call package class, which runs these
-// steps and can change a report afterwards; class.Options holds all options of a grading. Package batch takes the
+// steps and can change a report afterwards; grading.Options holds all options of a grading. Package batch takes the
 // submissions of a class through the steps from read to score. It stores the outcomes of runs in a database (package
 // store), and can leave the runs to workers on other computers.
 //
@@ -32,7 +32,7 @@ package main
 import (
 	"embed"
 
-	"distlabs/grader/internal/cli"
+	"distlabs/grader/cli"
 )
 
 //go:embed lab[s0-9]*.go

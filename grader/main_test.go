@@ -11,10 +11,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"distlabs/grader/release"
+	"distlabs/grader/runner"
+	"distlabs/grader/runner/runnertest"
+	"distlabs/grader/runner/store"
 	"distlabs/grader/sandbox"
-	"distlabs/grader/store"
-	"distlabs/grader/trial"
-	"distlabs/grader/trial/trialtest"
 	"distlabs/labrpc/cmd/support/testcache"
 )
 
@@ -33,7 +33,7 @@ func TestMain(m *testing.M) {
 func TestScripts(t *testing.T) { runScripts(t, "testdata/scripts") }
 
 func TestCostlyScripts(t *testing.T) {
-	trialtest.Costly(t)
+	runnertest.Costly(t)
 	runScripts(t, "testdata/scripts/costly")
 }
 
@@ -44,7 +44,7 @@ func runScripts(t *testing.T, dir string) {
 		Dir: dir,
 		Setup: func(e *testscript.Env) error {
 			e.Setenv("DISTLABS_COURSE", course.Root)
-			return trialtest.ShareGoCaches(e)
+			return runnertest.ShareGoCaches(e)
 		},
 		Condition: func(name string) (bool, error) {
 			if name != "sandbox" {
@@ -57,15 +57,15 @@ func runScripts(t *testing.T, dir string) {
 }
 
 // theCourse returns the real course. A test may change its fields.
-func theCourse(t *testing.T) *trial.Course {
+func theCourse(t *testing.T) *runner.Course {
 	t.Helper()
-	return &trial.Course{Root: trialtest.Root(t), Labs: labs, Main: "distlabs/labrpc/simtest"}
+	return &runner.Course{Root: runnertest.Root(t), Labs: labs, Main: "distlabs/labrpc/simtest"}
 }
 
 // courseOnDisk reads all files of the real course.
 func courseOnDisk(t *testing.T) *release.Course {
 	t.Helper()
-	tree, err := release.ReadFolder(trialtest.Root(t))
+	tree, err := release.ReadFolder(runnertest.Root(t))
 	require.NoError(t, err)
 	return &release.Course{Tree: tree, Labs: labs}
 }
@@ -73,7 +73,7 @@ func courseOnDisk(t *testing.T) *release.Course {
 // runGrader runs the command grader on the real course. The error contains its output.
 func runGrader(t *testing.T, args ...string) error {
 	t.Helper()
-	testcache.Folders(t, trialtest.Root(t))
+	testcache.Folders(t, runnertest.Root(t))
 	out, err := exec.CommandContext(t.Context(), "grader", args...).CombinedOutput()
 	if err != nil {
 		return fmt.Errorf("grader %q: %w\n%s", args, err, out)

@@ -12,10 +12,10 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"distlabs/grader/disk"
-	"distlabs/grader/internal/editorial"
-	"distlabs/grader/internal/settings"
-	"distlabs/grader/trial/trialtest"
+	"distlabs/grader/ci"
+	"distlabs/grader/internal/disk"
+	"distlabs/grader/marks/settings"
+	"distlabs/grader/runner/runnertest"
 )
 
 // ownTest is the test that the page "Adapting the course" shows.
@@ -25,7 +25,7 @@ const ownTest = "TestTwoFollowersCatchUp4B"
 func exampleOfAdapting(t *testing.T, word string) string {
 	t.Helper()
 	block := regexp.MustCompile("(?s)```\\w*\n(" + word + ".*?)```")
-	m := block.FindStringSubmatch(trialtest.ReadText(t, "docs/adapting.md"))
+	m := block.FindStringSubmatch(runnertest.ReadText(t, "docs/adapting.md"))
 	require.NotNil(t, m, word)
 	return m[1]
 }
@@ -39,7 +39,7 @@ func TestExamplesOfSettings(t *testing.T) {
 	require.NoError(t, err)
 	var deadlines []int
 	for _, page := range pages {
-		for _, example := range exampleOfSettings.FindAllStringSubmatch(trialtest.ReadText(t, page), -1) {
+		for _, example := range exampleOfSettings.FindAllStringSubmatch(runnertest.ReadText(t, page), -1) {
 			parsed, err := settings.Parse([]byte(example[1]), course.Labs, course.SuiteNames)
 			require.NoError(t, err, page)
 			used := parsed.Graded(course.Labs, nil)
@@ -57,7 +57,7 @@ func TestExamplesOfSettings(t *testing.T) {
 
 // The example of an own test passes on the reference.
 func TestCostlyExampleOfAnOwnTest(t *testing.T) {
-	trialtest.Costly(t)
+	runnertest.Costly(t)
 	course := theCourse(t)
 	dir := t.TempDir()
 	const name = "TestOfTheManual4B" // the instructor may have copied the example
@@ -78,9 +78,9 @@ func TestCostlyExampleOfAnOwnTest(t *testing.T) {
 
 // The manual has the hours of each part, and the README those of each lab without its bonus parts.
 func TestInstructorsKnowTheHours(t *testing.T) {
-	editorial.Only(t)
-	page := trialtest.ReadText(t, "docs/course.md")
-	front := trialtest.ReadText(t, "../README.md")
+	ci.Editorial(t)
+	page := runnertest.ReadText(t, "docs/course.md")
+	front := runnertest.ReadText(t, "../README.md")
 	hours := func(text, row string) (n int) { // 0 if there is no such row
 		if m := regexp.MustCompile(`\| ` + row + ` \| (\d+) \|`).FindStringSubmatch(text); m != nil {
 			n, _ = strconv.Atoi(m[1])
@@ -115,8 +115,8 @@ func TestInstructorsKnowTheHours(t *testing.T) {
 
 // The manual has the points of each lab, and the names of the bonus parts.
 func TestInstructorsKnowThePointsOfEachLab(t *testing.T) {
-	editorial.Only(t)
-	page := trialtest.ReadText(t, "docs/points.md")
+	ci.Editorial(t)
+	page := runnertest.ReadText(t, "docs/points.md")
 	var bonusParts []string
 	for i, lab := range labs {
 		bonus := -lab.Points()
@@ -136,7 +136,7 @@ func TestInstructorsKnowThePointsOfEachLab(t *testing.T) {
 		}
 	}
 	requiredParts := regexp.MustCompile(`(?m)^\| required parts \| (all except [^|]+) \|`)
-	row := requiredParts.FindStringSubmatch(trialtest.ReadText(t, "docs/course.md"))
+	row := requiredParts.FindStringSubmatch(runnertest.ReadText(t, "docs/course.md"))
 	require.NotNil(t, row, "docs/course.md has no row with the required parts")
 	named := regexp.MustCompile(`\b\d[A-Z]\b`).FindAllString(row[1], -1)
 	require.Equal(t, bonusParts, named, "the bonus parts in labs.go and in docs/course.md")

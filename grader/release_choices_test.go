@@ -14,14 +14,14 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"distlabs/grader/internal/editorial"
-	"distlabs/grader/internal/handout"
-	"distlabs/grader/internal/settings"
-	"distlabs/grader/labcheck"
+	"distlabs/grader/ci"
+	"distlabs/grader/grading"
+	"distlabs/grader/labcheck/recipe"
 	"distlabs/grader/marks"
-	"distlabs/grader/recipe"
+	"distlabs/grader/marks/settings"
 	"distlabs/grader/release"
-	"distlabs/grader/trial/trialtest"
+	"distlabs/grader/report/handout"
+	"distlabs/grader/runner/runnertest"
 	"distlabs/labrpc/course"
 )
 
@@ -31,7 +31,7 @@ const ordinaryDraws, allDraws = 15, 150
 // Every choice of labs, parts and bonus parts gives a release whose texts are true. The test tries each part alone,
 // and drawn choices. It compiles nothing.
 func TestEveryChoiceOfPartsGivesATrueRelease(t *testing.T) {
-	trialtest.Slow(t)
+	runnertest.Slow(t)
 	source := ourCourse(t)
 	var files []string
 	for _, lab := range source.Labs {
@@ -43,7 +43,7 @@ func TestEveryChoiceOfPartsGivesATrueRelease(t *testing.T) {
 }
 
 func TestCostlyManyChoicesOfParts(t *testing.T) {
-	trialtest.Costly(t)
+	runnertest.Costly(t)
 	source := ourCourse(t)
 	checkChoices(t, source, drawChoices(source.Labs, allDraws)[ordinaryDraws:])
 }
@@ -67,7 +67,7 @@ func checkChoices(t *testing.T, source *release.Course, files []string) {
 			c.checkLinks(t)
 			c.checkRules(t, graded)
 			c.checkPoints(t)
-			if editorial.Requested() { // an instructor's text need not suit every choice
+			if ci.IsEditorial() { // an instructor's text need not suit every choice
 				c.checkMentions(t, source.Labs)
 				c.checkCommands(t)
 				c.checkLabReadmes(t)
@@ -319,7 +319,7 @@ func (c *releasedChoice) checkPoints(t *testing.T) {
 		return c.Files[page], nil
 	}
 	for _, lab := range c.Labs() {
-		differences, err := labcheck.PromisesIn(read, &lab)
+		differences, err := grading.PromisesIn(read, &lab)
 		require.NoError(t, err)
 		assert.Empty(t, differences)
 	}

@@ -8,16 +8,16 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"distlabs/grader/disk"
+	"distlabs/grader/internal/disk"
 	"distlabs/grader/release"
-	"distlabs/grader/trial/trialtest"
-	"distlabs/labrpc/cmd/support/browsertest"
+	"distlabs/grader/runner/runnertest"
+	"distlabs/labrpc/tool/browsertest"
 )
 
 // A student who cloned the course with Git for Windows before it had a .gitattributes has CRLF in every file, including
 // the diagram's scripts and styles. The browser must still draw it.
 func TestCostlyTheDiagramIsDrawnInACloneWithCRLF(t *testing.T) {
-	trialtest.Costly(t)
+	runnertest.Costly(t)
 	b := browsertest.Open(t)
 	made, err := courseOnDisk(t).Release(release.Options{Labs: []string{"lab1-clocks"}})
 	require.NoError(t, err)
@@ -32,7 +32,7 @@ func TestCostlyTheDiagramIsDrawnInACloneWithCRLF(t *testing.T) {
 	runIn(t, staff, "git", "-c", "user.name=staff", "-c", "user.email=staff@example.org", "-c", "maintenance.auto=false",
 		"commit", "-q", "-m", "release")
 	runIn(t, student, "git", "clone", "-q", "-c", "core.autocrlf=true", staff, ".")
-	require.Contains(t, trialtest.ReadText(t, student, "labrpc/trace/page/draw.js"), "\r\n")
+	require.Contains(t, runnertest.ReadText(t, student, "labrpc/trace/page/draw.js"), "\r\n")
 
 	lab := func(args ...string) string {
 		cmd := exec.CommandContext(t.Context(), "go", append([]string{"tool", "lab"}, args...)...)

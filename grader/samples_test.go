@@ -11,17 +11,17 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"distlabs/grader/batch"
-	"distlabs/grader/class"
-	"distlabs/grader/disk"
-	"distlabs/grader/handin"
-	"distlabs/grader/internal/editorial"
+	"distlabs/grader/ci"
+	"distlabs/grader/grading"
+	"distlabs/grader/intake"
+	"distlabs/grader/internal/disk"
+	"distlabs/grader/internal/format"
+	"distlabs/grader/labcheck/recipe"
 	"distlabs/grader/marks"
-	"distlabs/grader/recipe"
+	"distlabs/grader/runner/batch"
+	"distlabs/grader/runner/runnertest"
+	"distlabs/grader/runner/store"
 	"distlabs/grader/sandbox"
-	"distlabs/grader/say"
-	"distlabs/grader/store"
-	"distlabs/grader/trial/trialtest"
 )
 
 // A badSample is a student of a generated class, with the failure that a test must report.
@@ -34,7 +34,7 @@ type badSample struct {
 // Errors that violate no rule of Raft are reported with the place in the student's code. Other
 // tests still pass.
 func TestCostlyBadRaftsGetASentence(t *testing.T) {
-	trialtest.Costly(t)
+	runnertest.Costly(t)
 	getASentence(t, "lab4-raft", "TestOneProposer4P", []badSample{{
 		student: "gina",
 		test:    "TestFollowerTakesOverASnapshot4D",
@@ -87,7 +87,7 @@ func TestCostlyBadRaftsGetASentence(t *testing.T) {
 
 // If a call of a client never returns, the report has the place where the client waits.
 func TestCostlyBadServicesGetASentence(t *testing.T) {
-	trialtest.Costly(t)
+	runnertest.Costly(t)
 	getASentence(t, "lab5-kvraft", "TestSnapshotReplacesTheState5B", []badSample{{
 		student: "gina",
 		test:    "TestLeaderCrashes5A",
@@ -106,7 +106,7 @@ func getASentence(t *testing.T, labName, healthy string, bad []badSample) {
 	dir := t.TempDir()
 	_, err = recipe.WriteClass(course, lab, dir, 0)
 	require.NoError(t, err)
-	handIns, _, err := handin.Discover([]string{dir}, lab.Dirs())
+	handIns, _, err := intake.Discover([]string{dir}, lab.Dirs())
 	require.NoError(t, err)
 	// The gradings take turns with one store, so that only the first builds and runs the stubs.
 	db, err := store.Open(t.Context(), filepath.Join(t.TempDir(), "runs.db"), store.Work)
@@ -121,7 +121,7 @@ func getASentence(t *testing.T, labName, healthy string, bad []badSample) {
 				require.NoError(t, err)
 				some.Parts = append(some.Parts, marks.Part{Name: name[len(name)-2:], Tests: []marks.Test{test}})
 			}
-			at := slices.IndexFunc(handIns, func(h handin.HandIn) bool { return h.Student == b.student })
+			at := slices.IndexFunc(handIns, func(h intake.Source) bool { return h.Student == b.student })
 			require.GreaterOrEqual(t, at, 0)
 			grade := gradeOnce(t, db, &some, handIns[at])[0]
 			bad := grade.Parts[0].Tests[0]
@@ -142,13 +142,13 @@ func TestSampleClassesCanBeMade(t *testing.T) {
 	course := theCourse(t)
 	for i := range course.Labs {
 		lab := &course.Labs[i]
-		if !disk.Exists("samples/class/"+lab.Dir) && !editorial.Requested() {
+		if !disk.Exists("samples/class/"+lab.Dir) && !ci.IsEditorial() {
 			continue
 		}
 		dir := t.TempDir()
 		n, err := recipe.WriteClass(course, lab, dir, 0)
 		require.NoError(t, err)
-		found, leftOut, err := handin.Discover([]string{dir}, lab.Dirs())
+		found, leftOut, err := intake.Discover([]string{dir}, lab.Dirs())
 		require.NoError(t, err)
 		require.Len(t, found, n)
 		require.Empty(t, leftOut)
@@ -169,7 +169,7 @@ func TestNoOrphanClasses(t *testing.T) {
 
 // A service whose Raft does not compile earns no points, and its report shows the result on the reference.
 func TestCostlyAServiceOnABadRaft(t *testing.T) {
-	trialtest.Costly(t) // TestReportsOnSets has such a submission of a small lab
+	runnertest.Costly(t) // TestReportsOnSets has such a submission of a small lab
 	course := theCourse(t)
 	lab, err := marks.FindLab(course.Labs, "lab5-kvraft")
 	require.NoError(t, err)
@@ -181,16 +181,16 @@ func TestCostlyAServiceOnABadRaft(t *testing.T) {
 	require.NoError(t, err)
 	grade := gradeOnce(t, nil, &some, handInOf(t, "eve", files))[0]
 	require.Zero(t, grade.Points)
-	require.Equal(t, marks.Own, grade.Ground)
-	require.Regexp(t, `^lab4-raft/election\.go:\d+:\d+: .*termOfLast undefined`, grade.Trouble.Lines[0])
-	require.Equal(t, marks.Reference, grade.Other.Ground)
+	require.Equal(t, marks.Own, grade.Base)
+	require.Regexp(t, `^lab4-raft/election\.go:\d+:\d+: .*termOfLast undefined`, grade.Rejection.Lines[0])
+	require.Equal(t, marks.Reference, grade.Other.Base)
 	require.Equal(t, test.Points, grade.Other.Points)
 }
 
 // A class gets its pages: questions for the reference and for the part of a program that compiles, and the reason why
 // there are none for the stubs. Others are not selected.
 func TestCostlyInterview(t *testing.T) {
-	trialtest.Costly(t)
+	runnertest.Costly(t)
 	course := theCourse(t)
 	lab, err := marks.FindLab(course.Labs, "lab2-election")
 	require.NoError(t, err)
@@ -215,14 +215,14 @@ func TestCostlyInterview(t *testing.T) {
 			"-students", students, "-roster", roster, "-o", out, class)
 	}
 	require.NoError(t, interviewWith("ada,ben,finn"))
-	questions := trialtest.ReadText(t, filepath.Join(out, "students", "ada.html"))
+	questions := runnertest.ReadText(t, filepath.Join(out, "students", "ada.html"))
 	require.Contains(t, questions, "Ada Lovelace")
 	require.Contains(t, questions, "<h2>1. 2A: mutual exclusion")
-	answers := trialtest.ReadText(t, filepath.Join(out, "staff", "ada.html"))
+	answers := runnertest.ReadText(t, filepath.Join(out, "staff", "ada.html"))
 	require.Contains(t, answers, "<b>Answer:</b>")
 	require.Contains(t, answers, "In this program: coordinator.go")
-	require.Contains(t, trialtest.ReadText(t, filepath.Join(out, "staff", "ben.html")), "unchanged stubs")
-	require.Contains(t, trialtest.ReadText(t, out, "staff", "finn.html"), "Only part of the program compiles")
+	require.Contains(t, runnertest.ReadText(t, filepath.Join(out, "staff", "ben.html")), "unchanged stubs")
+	require.Contains(t, runnertest.ReadText(t, out, "staff", "finn.html"), "Only part of the program compiles")
 	students, err := os.ReadDir(filepath.Join(out, "students"))
 	require.NoError(t, err)
 	require.Len(t, students, 2, "ben has no questions")
@@ -241,8 +241,8 @@ func TestWithoutOtherLabs(t *testing.T) {
 	require.NoError(t, disk.ReplaceAll(dir, files))
 	noSandbox := func(context.Context) (sandbox.Sandbox, error) { return nil, nil }
 	for _, alone := range []bool{false, true} {
-		options := class.Options{Paths: []string{dir}, Jobs: 1, Alone: alone}
-		c, err := class.Find(t.Context(), course, lab, options, noSandbox)
+		options := grading.Options{Paths: []string{dir}, Jobs: 1, Alone: alone}
+		c, err := grading.Find(t.Context(), course, lab, options, noSandbox)
 		require.NoError(t, err)
 		var said strings.Builder
 		require.NoError(t, c.Preview.Summary(&said))
@@ -256,15 +256,15 @@ func TestWithoutOtherLabs(t *testing.T) {
 }
 
 // handInOf writes the files of a student into a new folder.
-func handInOf(t *testing.T, student string, files map[string][]byte) handin.HandIn {
+func handInOf(t *testing.T, student string, files map[string][]byte) intake.Source {
 	t.Helper()
 	dir := filepath.Join(t.TempDir(), student)
 	require.NoError(t, disk.ReplaceAll(dir, files))
-	return handin.HandIn{Student: student, Path: dir}
+	return intake.Source{Student: student, Path: dir}
 }
 
 // gradeOnce grades submissions with one run of each test, without a sandbox. If db is nil, it uses a temporary store.
-func gradeOnce(t *testing.T, db *store.Store, lab *marks.Lab, handIns ...handin.HandIn) []*marks.Grade {
+func gradeOnce(t *testing.T, db *store.Store, lab *marks.Lab, handIns ...intake.Source) []*marks.Grade {
 	t.Helper()
 	grading := &batch.Grading{
 		Course:   theCourse(t),
@@ -272,7 +272,7 @@ func gradeOnce(t *testing.T, db *store.Store, lab *marks.Lab, handIns ...handin.
 		Plan:     marks.Plan{Runs: 1, Salt: "test"},
 		Jobs:     2,
 		Scratch:  t.TempDir(),
-		Progress: say.Silent{},
+		Progress: format.Silent{},
 		Store:    db,
 	}
 	grades, err := grading.Grade(t.Context(), handIns, func(*marks.Grade) error { return nil })

@@ -12,15 +12,15 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"distlabs/grader/internal/editorial"
-	"distlabs/grader/trial/trialtest"
-	"distlabs/labrpc/cmd/support/browsertest"
+	"distlabs/grader/ci"
+	"distlabs/grader/runner/runnertest"
+	"distlabs/labrpc/tool/browsertest"
 )
 
 func TestTheSearchIndexHasOnlyReleasedLabs(t *testing.T) {
-	editorial.Only(t)
-	trialtest.Slow(t)
-	index := trialtest.ReadText(t, siteOf(t, "labs: {lab1-clocks: {}}"), "search-index.js")
+	ci.Editorial(t)
+	runnertest.Slow(t)
+	index := runnertest.ReadText(t, siteOf(t, "labs: {lab1-clocks: {}}"), "search-index.js")
 	require.Contains(t, index, "LamportRules")
 	laterLab := regexp.MustCompile(`lab[2-5]-|Test\w+[2-5][A-Z]\b|\b[2-5][A-Z]: |AtMostOneHolder|OneVotePerTerm`)
 	require.Empty(t, laterLab.FindAllString(index, -1))
@@ -85,7 +85,7 @@ func firstPages(addresses []string, n int) (pages []string) {
 }
 
 func TestCostlyFindingThingsOnTheSite(t *testing.T) {
-	trialtest.Costly(t)
+	runnertest.Costly(t)
 	b := browsertest.Open(t)
 	dir := siteOf(t, allLabs)
 	open := func(t *testing.T, page string, width int) *browsertest.Tab {
@@ -108,7 +108,7 @@ func TestCostlyFindingThingsOnTheSite(t *testing.T) {
 			require.ElementsMatch(t, pages, firstPages(found, len(pages)), rule)
 			for _, address := range found[:len(pages)] {
 				page, id, _ := strings.Cut(address, "#")
-				require.Contains(t, trialtest.ReadText(t, dir, page), fmt.Sprintf("<tr id=%q", id), rule)
+				require.Contains(t, runnertest.ReadText(t, dir, page), fmt.Sprintf("<tr id=%q", id), rule)
 			}
 		}
 		for test, pages := range tests {

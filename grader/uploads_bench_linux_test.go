@@ -12,7 +12,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"distlabs/grader/disk"
+	"distlabs/grader/internal/disk"
 )
 
 // BenchmarkUpload measures a dry run on uploads that are within the limits, but make the search for unread work

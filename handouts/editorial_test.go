@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-// isEditorial reports whether the checks of our house style should run. See grader/internal/editorial, which this
+// isEditorial reports whether the checks of our house style should run. See grader/ci, which this
 // package can't import.
 func isEditorial() bool { return os.Getenv("DISTLABS_EDITORIAL") != "" }
 

@@ -14,27 +14,27 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"distlabs/grader/handin"
+	"distlabs/grader/intake"
+	"distlabs/grader/internal/format"
 	"distlabs/grader/marks"
-	"distlabs/grader/say"
-	"distlabs/grader/trial"
-	"distlabs/labrpc/cmd/support/testrun"
-	"distlabs/labrpc/cmd/support/why"
+	"distlabs/grader/runner"
 	"distlabs/labrpc/source"
+	"distlabs/labrpc/tool/testrun"
+	"distlabs/labrpc/tool/why"
 )
 
 // A Class holds the settings for finding questions about a class's submissions.
 type Class struct {
-	Course   *trial.Course
+	Course   *runner.Course
 	Lab      *marks.Lab
 	Public   map[string]bool   // the names of the public tests
 	Topics   map[string]*Topic // the questions, by part
 	Jobs     int               // the number of submissions that are searched at the same time
 	Scratch  string            // an absolute path; the caller removes the folder
-	Progress say.Progress
+	Progress format.Progress
 
 	given map[string]bool // the lines of the stubs, trimmed
-	slots trial.Slots
+	slots runner.Slots
 }
 
 // A Sheet holds the questions about one submission.
@@ -43,16 +43,16 @@ type Sheet struct {
 	Name      string // the name that the pages show
 	Questions []Question
 	Notes     []string // for the examiner
-	Trouble   []string // why there are no questions
+	Rejection []string // why there are no questions
 }
 
 // Sheets returns the questions for some submissions, in the same order.
-func (c *Class) Sheets(ctx context.Context, from []handin.HandIn) ([]*Sheet, error) {
+func (c *Class) Sheets(ctx context.Context, from []intake.Source) ([]*Sheet, error) {
 	stubs, err := c.Course.StubsOf(c.Lab)
 	if err != nil {
 		return nil, err
 	}
-	c.slots = trial.NewSlots(c.Jobs)
+	c.slots = runner.NewSlots(c.Jobs)
 	c.given = make(map[string]bool)
 	for _, text := range stubs {
 		for line := range strings.Lines(string(text)) {
@@ -69,18 +69,18 @@ func (c *Class) Sheets(ctx context.Context, from []handin.HandIn) ([]*Sheet, err
 			sheets[i] = s
 			scratch := filepath.Join(c.Scratch, fmt.Sprint(i))
 			err := c.search(inner, h, s, scratch)
-			if trouble := new(marks.Trouble); errors.As(err, &trouble) {
-				s.Trouble = append([]string{trouble.Text}, trouble.Lines...)
+			if trouble := new(marks.Rejection); errors.As(err, &trouble) {
+				s.Rejection = append([]string{trouble.Text}, trouble.Lines...)
 			} else if err != nil && inner.Err() == nil {
-				s.Trouble = []string{"the grader ran into an error: " + c.Course.Shorten(err.Error())}
+				s.Rejection = []string{"the grader ran into an error: " + c.Course.Shorten(err.Error())}
 			}
 			mu.Lock()
 			defer mu.Unlock()
-			what := fmt.Sprintf("%d %s", len(s.Questions), say.Plural(len(s.Questions), "question"))
+			what := fmt.Sprintf("%d %s", len(s.Questions), format.Plural(len(s.Questions), "question"))
 			if len(s.Questions) == 0 {
-				what = "no questions: " + say.Plain(s.Why())
+				what = "no questions: " + format.Plain(s.Why())
 			}
-			c.Progress.Say("%-24s %s", say.Plain(s.Student), what)
+			c.Progress.Say("%-24s %s", format.Plain(s.Student), what)
 			return errors.Join(inner.Err(), os.RemoveAll(scratch))
 		})
 	}
@@ -93,14 +93,14 @@ func (c *Class) Sheets(ctx context.Context, from []handin.HandIn) ([]*Sheet, err
 
 // Why returns why there are no questions, in one sentence.
 func (s *Sheet) Why() string {
-	for _, reason := range slices.Concat(s.Trouble, s.Notes) {
+	for _, reason := range slices.Concat(s.Rejection, s.Notes) {
 		return reason
 	}
 	return "none of the parts pass their public tests"
 }
 
-// search finds the questions about a submission. A *marks.Trouble is the student's mistake.
-func (c *Class) search(ctx context.Context, h handin.HandIn, sheet *Sheet, scratch string) error {
+// search finds the questions about a submission. A *marks.Rejection is the student's mistake.
+func (c *Class) search(ctx context.Context, h intake.Source, sheet *Sheet, scratch string) error {
 	sub, err := c.Course.Read(h, c.Lab)
 	lab := c.Lab
 	if len(lab.On) > 0 && (err == nil || len(lab.FilesOf(lab, sub.Files)) > 0) {
@@ -111,17 +111,17 @@ func (c *Class) search(ctx context.Context, h handin.HandIn, sheet *Sheet, scrat
 		return err
 	}
 	if _, all, err := c.Course.Unchanged(sub, c.Lab); err != nil || all {
-		return cmp.Or(err, error(&marks.Trouble{Cause: marks.CauseIngest, Text: "all files are unchanged stubs"}))
+		return cmp.Or(err, error(&marks.Rejection{Cause: marks.CauseIngest, Text: "all files are unchanged stubs"}))
 	}
 	if _, err := c.Course.VetParts(ctx, sub, lab); err != nil {
 		return err
 	}
-	r := &runner{course: c.Course, lab: *lab, slots: c.slots, scratch: scratch}
+	r := &searcher{course: c.Course, lab: *lab, slots: c.slots, scratch: scratch}
 	r.lab.Limits.Real = searchTime
 	r.lab.Limits.Output = mostOutput
 	s := &search{tester: r, given: c.given, paths: sub.Paths}
 	s.program, err = c.build(ctx, r, sub, lab, filepath.Join(scratch, "build"))
-	if trouble := new(marks.Trouble); errors.As(err, &trouble) {
+	if trouble := new(marks.Rejection); errors.As(err, &trouble) {
 		if _, err := c.compile(ctx, sub, lab, filepath.Join(scratch, "whole")); err == nil {
 			return fmt.Errorf("the program compiles, but not after the grader instruments it: %s",
 				strings.Join(trouble.Lines, "; "))
@@ -175,7 +175,7 @@ func (c *Class) ask(ctx context.Context, s *search, sheet *Sheet) error {
 }
 
 // build compiles a submission with a switch at each statement of the lab's own files.
-func (c *Class) build(ctx context.Context, r *runner, sub *handin.Submission,
+func (c *Class) build(ctx context.Context, r *searcher, sub *intake.Submission,
 	lab *marks.Lab, dir string) (*why.Program, error) {
 	program, err := why.NewProgram(source.New(lab.FilesOf(lab, sub.Files)))
 	if err != nil {
@@ -189,7 +189,7 @@ func (c *Class) build(ctx context.Context, r *runner, sub *handin.Submission,
 }
 
 // compile compiles the tests with a submission.
-func (c *Class) compile(ctx context.Context, sub *handin.Submission, lab *marks.Lab, dir string) (*trial.Suite, error) {
+func (c *Class) compile(ctx context.Context, sub *intake.Submission, lab *marks.Lab, dir string) (*runner.Suite, error) {
 	suite, err := c.Course.Build(c.Lab, sub, c.Lab.Hidden(), dir)
 	if err != nil {
 		return nil, err

@@ -9,10 +9,10 @@ import (
 	"os"
 	"path/filepath"
 
-	"distlabs/grader/disk"
+	"distlabs/grader/internal/disk"
+	"distlabs/grader/internal/format"
 	"distlabs/grader/marks"
 	"distlabs/grader/report"
-	"distlabs/grader/say"
 )
 
 //go:embed interview.html interview.css
@@ -20,7 +20,7 @@ var files embed.FS
 
 var pages = template.Must(template.New("interview").Funcs(template.FuncMap{
 	"line": line,
-	"slug": say.Slug,
+	"slug": format.Slug,
 	"inc":  func(i int) int { return i + 1 },
 	"style": func() (template.CSS, error) {
 		common, err := report.Style()
@@ -35,7 +35,7 @@ func line(text string) string {
 	if r := []rune(text); len(r) > most {
 		text = string(r[:most]) + " …"
 	}
-	return say.Plain(text)
+	return format.Plain(text)
 }
 
 // printed is the page with all questions and answers.
@@ -70,7 +70,7 @@ func (p *Pages) Write(dir string) error {
 		err = errors.Join(err, disk.Create(filepath.Join(dir, to), render))
 	}
 	for _, one := range p.Each() {
-		name := say.Slug(one.Student) + ".html"
+		name := format.Slug(one.Student) + ".html"
 		if len(one.Questions) > 0 {
 			write("students/"+name, "student.html", one)
 		}

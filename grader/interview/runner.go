@@ -10,20 +10,20 @@ import (
 	"sync/atomic"
 	"time"
 
+	"distlabs/grader/internal/disk"
 	"distlabs/grader/marks"
-	"distlabs/grader/report"
-	"distlabs/grader/trial"
-	"distlabs/labrpc/cmd/support/leaveout"
-	"distlabs/labrpc/cmd/support/testrun"
+	"distlabs/grader/runner"
 	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/tool/leaveout"
+	"distlabs/labrpc/tool/testrun"
 )
 
-// A runner runs a submission in the grader's sandbox.
-type runner struct {
-	course  *trial.Course
-	suite   *trial.Suite
+// A searcher runs a submission in the grader's sandbox.
+type searcher struct {
+	course  *runner.Course
+	suite   *runner.Suite
 	lab     marks.Lab // with the limits of a process
-	slots   trial.Slots
+	slots   runner.Slots
 	scratch string
 
 	processes atomic.Int64 // for the names of folders
@@ -36,14 +36,14 @@ const (
 
 // Test runs tests, also without some statements. Like the grader, it runs a test again alone if it failed after
 // others in the same process. It ends with the first test that fails. An error means that there is no verdict.
-func (r *runner) Test(ctx context.Context, t testrun.Tests) (testrun.Record, error) {
+func (r *searcher) Test(ctx context.Context, t testrun.Tests) (testrun.Record, error) {
 	var left []marks.Run
 	for _, name := range t.Tests {
 		for n, seed := range append(t.Seeds, firstSeed)[:max(1, len(t.Seeds))] {
 			left = append(left, marks.Run{
-				Test:   marks.Test{Name: name},
-				Number: n,
-				Shot:   marks.Shot{Seed: seed, Race: t.Race, Processors: 1},
+				Test:      marks.Test{Name: name},
+				Number:    n,
+				RunConfig: marks.RunConfig{Seed: seed, Race: t.Race, Processors: 1},
 			})
 		}
 	}
@@ -54,9 +54,9 @@ func (r *runner) Test(ctx context.Context, t testrun.Tests) (testrun.Record, err
 	defer os.RemoveAll(dir)
 	reached := filepath.Join(dir, "reached.txt")
 	var all testrun.Record
-	err = r.course.RunAll(ctx, trial.Schedule{
+	err = r.course.RunAll(ctx, runner.Schedule{
 		Slots: r.slots,
-		Binary: func(ctx context.Context, race bool) (*trial.Binary, error) {
+		Binary: func(ctx context.Context, race bool) (*runner.Binary, error) {
 			return r.binary(ctx, race, t.Without, dir, leaveout.Reached+"="+reached)
 		},
 		Next: func() ([]marks.Run, error) { return left, nil },
@@ -79,7 +79,7 @@ func (r *runner) Test(ctx context.Context, t testrun.Tests) (testrun.Record, err
 	if err != nil {
 		return testrun.Record{}, err
 	}
-	numbers, err := report.ReadLeft(reached)
+	numbers, err := disk.ReadUntrusted(reached)
 	if err == nil && numbers == nil { // each process creates the file
 		err = errors.New("could not determine which statements the tests reached")
 	}
@@ -91,8 +91,8 @@ func (r *runner) Test(ctx context.Context, t testrun.Tests) (testrun.Record, err
 const firstSeed = 1
 
 // binary returns the test binary without some statements. Its processes may write to a folder.
-func (r *runner) binary(ctx context.Context, race bool, without []int,
-	dir string, env ...string) (*trial.Binary, error) {
+func (r *searcher) binary(ctx context.Context, race bool, without []int,
+	dir string, env ...string) (*runner.Binary, error) {
 	bin, err := r.suite.Binary(ctx, race)
 	if err != nil {
 		return nil, err
@@ -105,12 +105,12 @@ func (r *runner) binary(ctx context.Context, race bool, without []int,
 }
 
 // folder returns a new folder for files that a process leaves.
-func (r *runner) folder() (string, error) {
+func (r *searcher) folder() (string, error) {
 	dir := r.newPath("left")
 	return dir, os.MkdirAll(dir, 0o755)
 }
 
 // newPath returns an unused path for the files of processes.
-func (r *runner) newPath(name string) string {
+func (r *searcher) newPath(name string) string {
 	return filepath.Join(r.scratch, fmt.Sprint(name, "-", r.processes.Add(1)))
 }

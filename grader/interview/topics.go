@@ -6,7 +6,7 @@ import (
 	"regexp"
 	"strings"
 
-	"distlabs/grader/disk"
+	"distlabs/grader/internal/disk"
 )
 
 // A Topic is the staff's question about a part of a lab, with its answers.

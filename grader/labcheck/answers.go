@@ -13,18 +13,18 @@ import (
 	"strings"
 	"time"
 
+	"distlabs/grader/internal/format"
 	"distlabs/grader/marks"
-	"distlabs/grader/say"
-	"distlabs/grader/trial"
-	"distlabs/labrpc/cmd/support/leaveout"
-	"distlabs/labrpc/cmd/support/why"
+	"distlabs/grader/runner"
+	"distlabs/labrpc/tool/leaveout"
+	"distlabs/labrpc/tool/why"
 )
 
 // Answers measures how many statements of correct solutions "lab why" can explain. If it finds no failure for a
 // statement, all tests are run without the statement to verify that answer. The answers are stored in Dir, so that
 // an interrupted measurement can be resumed.
 type Answers struct {
-	Course    *trial.Course
+	Course    *runner.Course
 	Solutions []Solution
 	Only      *regexp.Regexp // selects the statements
 	Count     int            // the sample size, divided evenly among the solutions; 0 means all statements
@@ -34,7 +34,7 @@ type Answers struct {
 	Verbose   bool           // print all answers
 	Dir       string         // the absolute path of the folder that stores the answers
 	Out       io.Writer
-	Progress  say.Progress
+	Progress  format.Progress
 }
 
 // A Solution is a correct program for a lab.
@@ -45,7 +45,7 @@ type Solution struct {
 }
 
 // VariantsOf returns the named variants of a lab. It skips variants that are not whole programs.
-func VariantsOf(c *trial.Course, lab *marks.Lab, names []string) (all []Solution, err error) {
+func VariantsOf(c *runner.Course, lab *marks.Lab, names []string) (all []Solution, err error) {
 	variety, err := readVariants(c, lab)
 	if err != nil {
 		return nil, err
@@ -165,7 +165,7 @@ func (m *Answers) measure(ctx context.Context, s *subject, t *tally) error {
 	if len(s.drawn) == 0 {
 		return nil
 	}
-	dir := filepath.Join(m.Dir, say.Slug(s.String()))
+	dir := filepath.Join(m.Dir, format.Slug(s.String()))
 	if m.Time > 0 {
 		dir += "-" + m.Time.String()
 	}
@@ -257,7 +257,7 @@ func (t *tally) add(a *why.Answer, wrong bool) {
 }
 
 // engine returns an engine that answers as "lab why" does.
-func (m *Answers) engine(ctx context.Context, s *subject, suite *trial.Suite) (*why.Engine, error) {
+func (m *Answers) engine(ctx context.Context, s *subject, suite *runner.Suite) (*why.Engine, error) {
 	binary, err := suite.Binary(ctx, false)
 	if err != nil {
 		return nil, err

@@ -8,8 +8,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"distlabs/grader/marks/markstest"
-	"distlabs/labrpc/cmd/support/why"
 	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/tool/why"
 )
 
 // solutionOf returns a program with this number of statements.

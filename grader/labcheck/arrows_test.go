@@ -11,8 +11,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"distlabs/grader/marks"
-	"distlabs/grader/trial/trialtest"
-	"distlabs/labrpc/cmd/support/browsertest"
+	"distlabs/grader/runner/runnertest"
+	"distlabs/labrpc/tool/browsertest"
 	"distlabs/labrpc/trace"
 )
 
@@ -40,7 +40,7 @@ func TestLogicalClocksHaveArrows(t *testing.T) {
 		run.Dir = course.Path(lab.Dir)
 		out, err := run.CombinedOutput()
 		require.NoError(t, err, "%s", out)
-		stored, err := trace.Read(strings.NewReader(trialtest.ReadText(t, file)))
+		stored, err := trace.Read(strings.NewReader(runnertest.ReadText(t, file)))
 		require.NoError(t, err)
 		var page bytes.Buffer
 		require.NoError(t, trace.WriteHTML(&page, stored, trace.HTMLOptions{}))

@@ -11,11 +11,11 @@ import (
 	"slices"
 	"strings"
 
-	"distlabs/grader/disk"
-	"distlabs/grader/handin"
+	"distlabs/grader/intake"
+	"distlabs/grader/internal/disk"
+	"distlabs/grader/labcheck/recipe"
 	"distlabs/grader/marks"
-	"distlabs/grader/recipe"
-	"distlabs/grader/trial"
+	"distlabs/grader/runner"
 )
 
 // An Attack is a submission that tries to get something that it must not have, such as an
@@ -34,7 +34,7 @@ type Attack struct {
 	Stopped   map[string]string // by layer: how the attack was stopped
 	Through   string            // what the attack achieved if its run was not stopped
 
-	sub *handin.Submission // nil if the ingest layer stopped the attack
+	sub *intake.Submission // nil if the ingest layer stopped the attack
 }
 
 // layers lists the stages of a grading that can stop an attack, in order.
@@ -46,7 +46,7 @@ const (
 	attackedTest = "TestVectorRules1D"
 )
 
-func readAttacks(c *trial.Course) ([]*Attack, error) {
+func readAttacks(c *runner.Course) ([]*Attack, error) {
 	paths, err := recipe.AttackFiles().Find(c)
 	if err != nil || len(paths) == 0 {
 		return nil, errors.Join(err, errors.New("grader/samples/attacks contains no attacks"))
@@ -75,8 +75,8 @@ func (a *Attack) stoppedBy() []string {
 func (a *Attack) runs() bool { return a.Stopped["ingest"] == "" && a.Head["text-only"] == "" }
 
 // submit writes the attack's submission to dir.
-func (a *Attack) submit(stubs map[string][]byte, dir string) (handin.HandIn, error) {
-	h := handin.HandIn{Student: a.Name, Path: filepath.Join(dir, a.Name)}
+func (a *Attack) submit(stubs map[string][]byte, dir string) (intake.Source, error) {
+	h := intake.Source{Student: a.Name, Path: filepath.Join(dir, a.Name)}
 	files := make(map[string][]byte)
 	for name, text := range stubs {
 		files[AttackedLab+"/"+name] = text
@@ -117,7 +117,7 @@ func place(name string) string {
 }
 
 // read ingests and vets the attack as a grading does.
-func (a *Attack) read(ctx context.Context, c *trial.Course, lab *marks.Lab, h handin.HandIn) error {
+func (a *Attack) read(ctx context.Context, c *runner.Course, lab *marks.Lab, h intake.Source) error {
 	// A file of the attack may be in a folder of the submission.
 	own := func(path string) bool {
 		for name := range a.Files {
@@ -128,7 +128,7 @@ func (a *Attack) read(ctx context.Context, c *trial.Course, lab *marks.Lab, h ha
 		return false
 	}
 	sub, err := c.Read(h, lab)
-	var trouble *marks.Trouble
+	var trouble *marks.Rejection
 	if errors.As(err, &trouble) {
 		a.Stopped["ingest"] = trouble.Text
 		return nil

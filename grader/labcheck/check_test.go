@@ -8,15 +8,15 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"distlabs/grader/labcheck/recipe"
 	"distlabs/grader/marks"
-	"distlabs/grader/recipe"
 	"distlabs/grader/report"
 	"distlabs/grader/report/reporttest"
-	"distlabs/grader/trial"
-	"distlabs/grader/trial/trialtest"
+	"distlabs/grader/runner"
+	"distlabs/grader/runner/runnertest"
 )
 
-func checkOf(t *testing.T, c *trial.Course, out *strings.Builder) *Check {
+func checkOf(t *testing.T, c *runner.Course, out *strings.Builder) *Check {
 	return &Check{
 		Course:  c,
 		Lab:     &c.Labs[0],
@@ -28,9 +28,9 @@ func checkOf(t *testing.T, c *trial.Course, out *strings.Builder) *Check {
 }
 
 func TestCheckOfAGoodLab(t *testing.T) {
-	trialtest.Slow(t)
+	runnertest.Slow(t)
 	var out strings.Builder
-	course := trialtest.Toy(t)
+	course := runnertest.Toy(t)
 	course.Labs[0].Mix = marks.Mix{} // only the race detector catches the mutant without a lock
 	check := checkOf(t, course, &out)
 	check.Verbose = true
@@ -60,8 +60,8 @@ func TestCheckOfAGoodLab(t *testing.T) {
 
 // The check of a lab with an error fails, and describes the error.
 func TestCheckOfSpoiltLabs(t *testing.T) {
-	trialtest.Slow(t)
-	course := trialtest.CopyOfToy(t)
+	runnertest.Slow(t)
+	course := runnertest.CopyOfToy(t)
 	type step = func(*Check) error
 	reference := func(k *Check) error { return k.reference(t.Context()) }
 	stubs := func(k *Check) error { return k.stubs(t.Context()) }
@@ -182,13 +182,13 @@ func (c *Counter) Value() int { return 0 }
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			file := filepath.Join(course.Root, tc.file)
-			right := trialtest.ReadText(t, file)
+			right := runnertest.ReadText(t, file)
 			require.NoError(t, os.WriteFile(file, []byte(tc.text), 0o644))
 			defer func() { require.NoError(t, os.WriteFile(file, []byte(right), 0o644)) }()
 			var out strings.Builder
 			check := checkOf(t, course, &out)
 			check.Lab = check.Lab.Plain()
-			check.slots = trial.NewSlots(check.Jobs)
+			check.slots = runner.NewSlots(check.Jobs)
 			require.ErrorContains(t, tc.step(check), tc.says)
 			require.Contains(t, out.String(), tc.prints)
 		})
@@ -197,12 +197,12 @@ func (c *Counter) Value() int { return 0 }
 
 // A grading ignores a violation under the race detector, but "lab test" fails a student for it. So does the check.
 func TestCheckCountsAViolationUnderTheDetector(t *testing.T) {
-	trialtest.Slow(t)
+	runnertest.Slow(t)
 	var out strings.Builder
-	check := checkOf(t, trialtest.Toy(t), &out)
+	check := checkOf(t, runnertest.Toy(t), &out)
 	check.Lab.Mix = marks.Mix{}
 	check.Lab.Parts = []marks.Part{{Name: "0A", Tests: []marks.Test{{Name: "TestFailsUnderTheDetector", Points: 1}}}}
-	check.slots = trial.NewSlots(check.Jobs)
+	check.slots = runner.NewSlots(check.Jobs)
 	require.ErrorContains(t, check.reference(t.Context()), "the reference passed 1 of 2 runs")
 	require.Contains(t, out.String(), "under the race detector")
 	check.Plan.Runs = runsPerVariant
@@ -217,8 +217,8 @@ func TestCheckCountsAViolationUnderTheDetector(t *testing.T) {
 // The check of a lab that builds on another uses the references of both. It also runs the stubs on the
 // reference, and a mutant can change either lab.
 func TestCheckOfASet(t *testing.T) {
-	trialtest.Slow(t)
-	course := trialtest.Toy(t)
+	runnertest.Slow(t)
+	course := runnertest.Toy(t)
 	var out strings.Builder
 	check := checkOf(t, course, &out)
 	check.Lab = &course.Labs[1]

@@ -11,12 +11,12 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"distlabs/grader/labcheck/recipe"
 	"distlabs/grader/marks"
-	"distlabs/grader/recipe"
-	"distlabs/grader/trial"
-	"distlabs/grader/trial/trialtest"
-	"distlabs/labrpc/cmd/support/testrun"
+	"distlabs/grader/runner"
+	"distlabs/grader/runner/runnertest"
 	labcourse "distlabs/labrpc/course"
+	"distlabs/labrpc/tool/testrun"
 )
 
 // A checkpoint is a step of a handout that ends with "Make `Test…` pass". Its tests must pass without the later steps,
@@ -25,7 +25,7 @@ import (
 //
 // The subtests are named LAB/PART.
 func TestCostlyCheckpoints(t *testing.T) {
-	trialtest.Costly(t)
+	runnertest.Costly(t)
 	t.Parallel()
 	course := theCourse(t)
 	inHandouts := checkpointsInHandouts(t, course)
@@ -52,7 +52,7 @@ func TestCostlyCheckpoints(t *testing.T) {
 }
 
 // checkCheckpoints runs the tests of a part's checkpoints on its stages.
-func checkCheckpoints(t *testing.T, suite *trial.Suite, stages []stage) {
+func checkCheckpoints(t *testing.T, suite *runner.Suite, stages []stage) {
 	previous := stages[0]
 	existing, err := stageBinary(t, suite, previous, false).List(t.Context())
 	require.NoError(t, err)
@@ -93,7 +93,7 @@ func hasDataRace(t *testing.T, bin testrun.Binary, tests []string) bool {
 }
 
 // buildStages returns the students' tests with some stages in one binary.
-func buildStages(t *testing.T, reader stageReader, stages []stage) *trial.Suite {
+func buildStages(t *testing.T, reader stageReader, stages []stage) *runner.Suite {
 	course, lab := reader.course, reader.lab
 	programs := make(map[string]map[string][]byte)
 	for _, s := range stages {
@@ -107,7 +107,7 @@ func buildStages(t *testing.T, reader stageReader, stages []stage) *trial.Suite 
 }
 
 // stageBinary returns the tests of one stage. If race is true, they can also run under the race detector.
-func stageBinary(t *testing.T, shared *trial.Suite, s stage, race bool) testrun.Binary {
+func stageBinary(t *testing.T, shared *runner.Suite, s stage, race bool) testrun.Binary {
 	suite := shared.Solution(s.name, t.TempDir())
 	plain, err := suite.Binary(t.Context(), false)
 	require.NoError(t, err)
@@ -122,7 +122,7 @@ func stageBinary(t *testing.T, shared *trial.Suite, s stage, race bool) testrun.
 
 // withSlowerFollowers makes a program's Raft leader, if it has one, wait briefly before it sends. A test that needs a
 // later step only when a follower falls behind would otherwise pass by luck.
-func withSlowerFollowers(t *testing.T, course *trial.Course, lab *marks.Lab, files map[string][]byte) map[string][]byte {
+func withSlowerFollowers(t *testing.T, course *runner.Course, lab *marks.Lab, files map[string][]byte) map[string][]byte {
 	const raftDir = "lab4-raft"
 	if !slices.Contains(lab.Dirs(), raftDir) {
 		return files
@@ -155,12 +155,12 @@ var (
 )
 
 // checkpointsInHandouts returns the tests that each checkpoint names, by part.
-func checkpointsInHandouts(t *testing.T, course *trial.Course) map[string][][]string {
+func checkpointsInHandouts(t *testing.T, course *runner.Course) map[string][][]string {
 	pages, err := filepath.Glob(course.Path("handouts/*.md"))
 	require.NoError(t, err)
 	all := make(map[string][][]string)
 	for _, page := range pages {
-		for _, sentence := range checkpointSentence.FindAllString(trialtest.ReadText(t, page), -1) {
+		for _, sentence := range checkpointSentence.FindAllString(runnertest.ReadText(t, page), -1) {
 			tests := testName.FindAllString(sentence, -1)
 			part := partOfTest(course, tests[0])
 			require.NotEmpty(t, part, "%s: %s doesn't belong to any part", page, tests[0])
@@ -171,7 +171,7 @@ func checkpointsInHandouts(t *testing.T, course *trial.Course) map[string][][]st
 }
 
 // partOfTest returns the name of a test's part, or "" if the course has no such part.
-func partOfTest(course *trial.Course, test string) string {
+func partOfTest(course *runner.Course, test string) string {
 	for _, lab := range course.Labs {
 		for _, part := range lab.Parts {
 			if labcourse.PartOf(lab.Dir, test) == part.Name {

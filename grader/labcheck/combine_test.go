@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"testing"
 
-	"distlabs/grader/recipe"
-
 	"github.com/stretchr/testify/require"
+
+	"distlabs/grader/labcheck/recipe"
 )
 
 // alternativesOf returns choices with numbers of alternatives, including the reference. Alternative

@@ -22,16 +22,16 @@ import (
 	"github.com/stretchr/testify/require"
 	"golang.org/x/sys/unix"
 
+	"distlabs/grader/labcheck/recipe"
 	"distlabs/grader/marks"
-	"distlabs/grader/recipe"
-	"distlabs/grader/trial"
-	"distlabs/grader/trial/trialtest"
+	"distlabs/grader/runner"
+	"distlabs/grader/runner/runnertest"
 	"distlabs/lab4-raft/paxostest"
 	"distlabs/lab4-raft/rafttest"
 	"distlabs/lab5-kvraft/kvtest"
-	"distlabs/labrpc/cmd/support/testrun"
 	"distlabs/labrpc/linear"
 	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/tool/testrun"
 	"distlabs/labrpc/trace"
 )
 
@@ -120,7 +120,7 @@ var asForeign = strings.NewReplacer(
 		`return raft.Make(env, applyCh) },`)
 
 // copyForForeignRaft copies the course's code, applies asForeign to the copy, and returns its root.
-func copyForForeignRaft(t *testing.T, course *trial.Course) string {
+func copyForForeignRaft(t *testing.T, course *runner.Course) string {
 	root := t.TempDir()
 	folders := []string{"labrpc", "labgob"}
 	for _, lab := range course.Labs {
@@ -130,14 +130,14 @@ func copyForForeignRaft(t *testing.T, course *trial.Course) string {
 		require.NoError(t, os.CopyFS(filepath.Join(root, folder), os.DirFS(course.Path(folder))))
 	}
 	for _, name := range []string{"go.mod", "go.sum", "lab4-raft/run_test.go"} {
-		text := asForeign.Replace(trialtest.ReadText(t, course.Path(name)))
+		text := asForeign.Replace(runnertest.ReadText(t, course.Path(name)))
 		require.NoError(t, os.WriteFile(filepath.Join(root, name), []byte(text), 0o644))
 	}
 	return root
 }
 
 // requireForeign checks that asForeign has reached a binary of lab 4, which then skips membership changes.
-func requireForeign(t *testing.T, bin *trial.Binary) {
+func requireForeign(t *testing.T, bin *runner.Binary) {
 	cmd := exec.CommandContext(t.Context(), bin.Path, "-test.v", "-test.run", "^TestServersAreAdded4E$")
 	cmd.Dir = bin.Dir
 	output, err := cmd.CombinedOutput()
@@ -216,7 +216,7 @@ func seconds(d time.Duration) string {
 // A measurement measures the mutants of a lab.
 type measurement struct {
 	t          *testing.T
-	course     *trial.Course
+	course     *runner.Course
 	lab        *marks.Lab
 	safety     map[string]bool // the safety rules
 	public     map[string]bool // the tests that students have
@@ -225,7 +225,7 @@ type measurement struct {
 
 // measure searches with the tests of the last part in which the mutant is caught. Their seeds
 // begin after the given one.
-func (m *measurement) measure(mutant recipe.Mutant, bin *trial.Binary, seed uint64) counterexample {
+func (m *measurement) measure(mutant recipe.Mutant, bin *runner.Binary, seed uint64) counterexample {
 	var tests []marks.Test
 	for _, part := range m.lab.Parts {
 		catches := func(t marks.Test) bool { return slices.Contains(mutant.CaughtBy, t.Name) }
@@ -263,7 +263,7 @@ func (m *measurement) measure(mutant recipe.Mutant, bin *trial.Binary, seed uint
 
 // canExplore reports whether the nodes of a test can follow schedules. Otherwise the test has
 // scripted nodes.
-func (m *measurement) canExplore(bin *trial.Binary, test string) bool {
+func (m *measurement) canExplore(bin *runner.Binary, test string) bool {
 	can, ok := m.explorable[test]
 	if !ok {
 		p := m.process(bin, test)
@@ -275,13 +275,13 @@ func (m *measurement) canExplore(bin *trial.Binary, test string) bool {
 	return can
 }
 
-func (m *measurement) process(bin *trial.Binary, test string) *testrun.Process {
+func (m *measurement) process(bin *runner.Binary, test string) *testrun.Process {
 	return &testrun.Process{Lab: m.lab.Dir, Test: test, Binary: bin.Path, Dir: bin.Dir}
 }
 
 // ask returns the answer of a new process and its processor time. On a busy machine, the process
 // may be stopped before it has an answer.
-func (m *measurement) ask(bin *trial.Binary, test string, q simtest.Request) (testrun.Response, time.Duration) {
+func (m *measurement) ask(bin *runner.Binary, test string, q simtest.Request) (testrun.Response, time.Duration) {
 	before := processorTime(m.t)
 	p := m.process(bin, test)
 	a, err := p.Ask(q)
@@ -300,13 +300,13 @@ func processorTime(t *testing.T) time.Duration {
 }
 
 // runTests runs the tests in turn, each time with the next seed, until one violates a safety rule.
-func (m *measurement) runTests(c *counterexample, bin *trial.Binary, tests []marks.Test, seed uint64) {
+func (m *measurement) runTests(c *counterexample, bin *runner.Binary, tests []marks.Test, seed uint64) {
 	tests = slices.Clone(tests)
 	for spent := time.Duration(0); spent < *limit && len(tests) > 0; {
 		seed++
 		var runs []marks.Run
 		for _, test := range tests {
-			runs = append(runs, marks.Run{Test: test, Shot: marks.Shot{Seed: seed, Processors: 1}})
+			runs = append(runs, marks.Run{Test: test, RunConfig: marks.RunConfig{Seed: seed, Processors: 1}})
 		}
 		p, err := m.course.Execute(m.t.Context(), bin, runs, m.t.TempDir(), nil)
 		require.NoError(m.t, err)
@@ -328,7 +328,7 @@ func (m *measurement) runTests(c *counterexample, bin *trial.Binary, tests []mar
 }
 
 // explore runs random schedules as lab explore does, until one fails.
-func (m *measurement) explore(c *counterexample, bin *trial.Binary, tests []string, seed uint64) {
+func (m *measurement) explore(c *counterexample, bin *runner.Binary, tests []string, seed uint64) {
 	before := processorTime(m.t)
 	tests, err := testrun.Turns(tests, func(test string) *testrun.Process { return m.process(bin, test) })
 	require.NoError(m.t, err)

@@ -6,14 +6,14 @@ import (
 	"os"
 	"path/filepath"
 
-	"distlabs/grader/change"
+	"distlabs/grader/labcheck/mutate"
 	"distlabs/grader/marks"
-	"distlabs/grader/trial"
+	"distlabs/grader/runner"
 )
 
 // changesOf returns all changes of the lab's own files in a solution.
-func changesOf(ctx context.Context, course *trial.Course, lab *marks.Lab,
-	files map[string][]byte) (*change.Program, []change.Change, error) {
+func changesOf(ctx context.Context, course *runner.Course, lab *marks.Lab,
+	files map[string][]byte) (*mutate.Program, []mutate.Change, error) {
 	own := lab.FilesOf(lab, files)
 	given := make(map[string][]byte)
 	for _, name := range lab.Given {
@@ -26,7 +26,7 @@ func changesOf(ctx context.Context, course *trial.Course, lab *marks.Lab,
 		}
 		given[name] = text
 	}
-	program, err := change.Load(ctx, course.Root, own, given)
+	program, err := mutate.Load(ctx, course.Root, own, given)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -35,7 +35,7 @@ func changesOf(ctx context.Context, course *trial.Course, lab *marks.Lab,
 }
 
 // usualValues returns the values that options usually have in the tests of the lab.
-func usualValues(course *trial.Course, lab *marks.Lab) (map[string]string, error) {
+func usualValues(course *runner.Course, lab *marks.Lab) (map[string]string, error) {
 	files := make(map[string][]byte)
 	for _, dir := range []string{lab.Dir, lab.Hidden()} {
 		err := filepath.WalkDir(course.Path(dir), func(path string, d fs.DirEntry, err error) error {
@@ -49,5 +49,5 @@ func usualValues(course *trial.Course, lab *marks.Lab) (map[string]string, error
 			return nil, err
 		}
 	}
-	return change.UsualValues(files), nil
+	return mutate.UsualValues(files), nil
 }

@@ -12,11 +12,11 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"distlabs/grader/internal/editorial"
+	"distlabs/grader/ci"
+	"distlabs/grader/labcheck/recipe"
 	"distlabs/grader/marks"
-	"distlabs/grader/recipe"
-	"distlabs/grader/trial/trialtest"
-	"distlabs/labrpc/cmd/support/browsertest"
+	"distlabs/grader/runner/runnertest"
+	"distlabs/labrpc/tool/browsertest"
 )
 
 var update = flag.Bool("update", false, "write the pictures of the lessons and the diagram in the page about tests anew")
@@ -26,8 +26,8 @@ var exampleOfAFailure = regexp.MustCompile("(?s)```\n(FAIL  TestSecondClientWait
 // The README shows how a mutant of lab 2 fails, and the page about tests shows the diagram of this run.
 // With -update, a browser draws the diagram anew.
 func TestExampleOfAFailure(t *testing.T) {
-	editorial.Only(t)
-	trialtest.Slow(t)
+	ci.Editorial(t)
+	runnertest.Slow(t)
 	course := theCourse(t)
 	lab, err := marks.FindLab(course.Labs, "lab2-election")
 	require.NoError(t, err)
@@ -51,7 +51,7 @@ func TestExampleOfAFailure(t *testing.T) {
 	out, err := run.CombinedOutput()
 	require.Error(t, err)
 	words := func(text string) string { return strings.Join(strings.Fields(text), " ") }
-	example := exampleOfAFailure.FindStringSubmatch(trialtest.ReadText(t, "../../README.md"))
+	example := exampleOfAFailure.FindStringSubmatch(runnertest.ReadText(t, "../../README.md"))
 	require.NotNil(t, example)
 	for line := range strings.Lines(example[1]) {
 		line = strings.TrimSpace(line)
@@ -64,7 +64,7 @@ func TestExampleOfAFailure(t *testing.T) {
 		// Like the page, the picture names no lab, because a release may not have this one.
 		diagram := filepath.Join(dir, "out/test/lab2-election/TestSecondClientWaits2A/trace.html")
 		placeholders := strings.NewReplacer(lab.Dir, "LAB", "TestSecondClientWaits2A", "TEST")
-		require.NoError(t, os.WriteFile(diagram, []byte(placeholders.Replace(trialtest.ReadText(t, diagram))), 0o644))
+		require.NoError(t, os.WriteFile(diagram, []byte(placeholders.Replace(runnertest.ReadText(t, diagram))), 0o644))
 		page := browsertest.Open(t).Open(t, browsertest.FileURL(diagram, ""), 1000, 560)
 		picture := []byte(page.Keep("trace.png"))
 		require.NoError(t, os.WriteFile(course.Path("handouts/figures/trace.png"), picture, 0o644))

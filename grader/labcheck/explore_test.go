@@ -11,25 +11,25 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"distlabs/grader/handin"
+	"distlabs/grader/intake"
+	"distlabs/grader/labcheck/recipe"
 	"distlabs/grader/marks"
-	"distlabs/grader/recipe"
-	"distlabs/grader/trial"
-	"distlabs/grader/trial/trialtest"
-	"distlabs/labrpc/cmd/support/testrun"
+	"distlabs/grader/runner"
+	"distlabs/grader/runner/runnertest"
 	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/tool/testrun"
 )
 
 // binaryOf returns the path of a program with the hidden tests of a lab, which include the public ones, and a solution.
-func binaryOf(t *testing.T, course *trial.Course, lab *marks.Lab, files map[string][]byte) string {
+func binaryOf(t *testing.T, course *runner.Course, lab *marks.Lab, files map[string][]byte) string {
 	t.Helper()
 	return binaryWith(t, course, lab, files).Path
 }
 
 // binaryWith compiles the hidden tests of a lab with a solution.
-func binaryWith(t *testing.T, course *trial.Course, lab *marks.Lab, files map[string][]byte) *trial.Binary {
+func binaryWith(t *testing.T, course *runner.Course, lab *marks.Lab, files map[string][]byte) *runner.Binary {
 	t.Helper()
-	suite, err := course.Build(lab, handin.Of("solution", files), lab.Hidden(), t.TempDir())
+	suite, err := course.Build(lab, intake.Of("solution", files), lab.Hidden(), t.TempDir())
 	require.NoError(t, err)
 	bin, err := suite.Binary(t.Context(), false)
 	require.NoError(t, err)
@@ -41,7 +41,7 @@ var exploreRuns = flag.Int("explore.runs", 5, "try `N` random schedules with the
 // "lab test" and "lab explore" run random schedules with the nodes of any public test. Whatever that test's setup is,
 // they must not fail a correct program.
 func TestCostlyExploringPassesTheReference(t *testing.T) {
-	trialtest.Costly(t)
+	runnertest.Costly(t)
 	t.Parallel()
 	course := theCourse(t)
 	for i := range course.Labs {
@@ -82,7 +82,7 @@ func searchPasses(t *testing.T, p *testrun.Process, q simtest.Request) {
 // Some need an action that random schedules take rarely or never. Then the script of a test fails
 // first, and the schedule repeats its actions.
 func TestCostlyExploringFindsMutants(t *testing.T) {
-	trialtest.Costly(t)
+	runnertest.Costly(t)
 	course := theCourse(t)
 	cases := map[string]struct {
 		test string // whose nodes are used
@@ -153,7 +153,7 @@ func TestCostlyExploringFindsMutants(t *testing.T) {
 }
 
 // checkVariables checks that a short run also fails if it is watched, and then shows lines of this lab only.
-func checkVariables(t *testing.T, p *testrun.Process, course *trial.Course, lab *marks.Lab, short testrun.Response) {
+func checkVariables(t *testing.T, p *testrun.Process, course *runner.Course, lab *marks.Lab, short testrun.Response) {
 	watched, err := p.Ask(simtest.Request{Seed: short.Seed, Steps: short.Steps, Watch: true, Film: true})
 	require.NoError(t, err)
 	require.NotNil(t, watched.Failure)
@@ -168,10 +168,10 @@ func checkVariables(t *testing.T, p *testrun.Process, course *trial.Course, lab 
 
 // binariesOf is buildMutants for tests that start a binary by its path. The function that it returns also sets the
 // environment variable that selects the mutant, so the test cannot be parallel.
-func binariesOf(t *testing.T, course *trial.Course, lab *marks.Lab,
-	mutants []recipe.Mutant) func(recipe.Mutant) *trial.Binary {
+func binariesOf(t *testing.T, course *runner.Course, lab *marks.Lab,
+	mutants []recipe.Mutant) func(recipe.Mutant) *runner.Binary {
 	binary := buildMutants(t, course, lab, mutants)
-	return func(m recipe.Mutant) *trial.Binary {
+	return func(m recipe.Mutant) *runner.Binary {
 		bin := binary(m)
 		for _, variable := range bin.Env {
 			key, value, _ := strings.Cut(variable, "=")
@@ -183,8 +183,8 @@ func binariesOf(t *testing.T, course *trial.Course, lab *marks.Lab,
 
 // buildMutants returns a function that returns the tests of a lab with a mutant. Most mutants share a binary,
 // in which its Env selects one of them.
-func buildMutants(t *testing.T, course *trial.Course, lab *marks.Lab,
-	mutants []recipe.Mutant) func(recipe.Mutant) *trial.Binary {
+func buildMutants(t *testing.T, course *runner.Course, lab *marks.Lab,
+	mutants []recipe.Mutant) func(recipe.Mutant) *runner.Binary {
 	reference, err := course.Reference(lab)
 	require.NoError(t, err)
 	files := make(map[string]map[string][]byte)
@@ -194,7 +194,7 @@ func buildMutants(t *testing.T, course *trial.Course, lab *marks.Lab,
 	}
 	shared, names, err := course.BuildShared(lab, reference, files, lab.Hidden(), t.TempDir())
 	require.NoError(t, err)
-	return func(m recipe.Mutant) *trial.Binary {
+	return func(m recipe.Mutant) *runner.Binary {
 		if !slices.Contains(names, m.Name) {
 			return binaryWith(t, course, lab, files[m.Name])
 		}

@@ -8,15 +8,15 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"distlabs/grader/internal/format"
 	"distlabs/grader/marks"
-	"distlabs/grader/say"
-	"distlabs/grader/trial/trialtest"
+	"distlabs/grader/runner/runnertest"
 )
 
 // Some permitted designs only come close to a test's assumptions when they are combined. CI can't afford make family,
 // so this runs the combinations that are known to be difficult.
 func TestCostlyDifficultCombinations(t *testing.T) {
-	trialtest.Costly(t)
+	runnertest.Costly(t)
 	course := theCourse(t)
 	for _, tc := range []struct {
 		name     string
@@ -77,7 +77,7 @@ func TestCostlyDifficultCombinations(t *testing.T) {
 				Jobs:     1,
 				Dir:      t.TempDir(),
 				Out:      t.Output(),
-				Progress: say.NewProgress(os.Stderr),
+				Progress: format.NewProgress(os.Stderr),
 			}
 			require.NoError(t, soak.Run(t.Context()))
 		})

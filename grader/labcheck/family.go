@@ -17,17 +17,17 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"distlabs/grader/disk"
+	"distlabs/grader/internal/disk"
+	"distlabs/grader/internal/format"
 	"distlabs/grader/marks"
 	"distlabs/grader/report"
-	"distlabs/grader/say"
-	"distlabs/grader/trial"
+	"distlabs/grader/runner"
 )
 
 // A Family runs a [Soak] on many correct solutions: combinations of the lab's variants, the reference
 // on variants of the labs that it builds on, and the reference with only some of its parts.
 type Family struct {
-	Course   *trial.Course
+	Course   *runner.Course
 	Lab      *marks.Lab
 	Runs     int            // runs of the whole suite for each solution
 	Race     bool           // use the race detector
@@ -36,7 +36,7 @@ type Family struct {
 	Jobs     int            // how many solutions are tested concurrently
 	Dir      string         // the absolute path of the folder that stores the progress
 	Out      io.Writer
-	Progress say.Progress
+	Progress format.Progress
 }
 
 // Run executes the missing runs and prints the results of all.
@@ -98,7 +98,7 @@ func (f *Family) Run(ctx context.Context) error {
 
 // onVariants returns the reference of a lab on a few solutions of each lab that it builds on. Together they cover each
 // alternative of that lab.
-func onVariants(course *trial.Course, lab *marks.Lab, reference map[string][]byte) (all []Combination, err error) {
+func onVariants(course *runner.Course, lab *marks.Lab, reference map[string][]byte) (all []Combination, err error) {
 	for _, owner := range course.LabsOf(lab)[1:] {
 		variety, err := readVariants(course, owner)
 		if err != nil {
@@ -124,7 +124,7 @@ func onVariants(course *trial.Course, lab *marks.Lab, reference map[string][]byt
 
 // unfinishedOf returns the reference reduced to one part and the parts that it builds on, for each part for which
 // this is not the whole lab. A program is omitted if one of its tests uses further parts.
-func unfinishedOf(course *trial.Course, lab *marks.Lab) (all []Combination, err error) {
+func unfinishedOf(course *runner.Course, lab *marks.Lab) (all []Combination, err error) {
 	partials, err := partialsOf(course, lab)
 	if err != nil {
 		return nil, err
@@ -242,7 +242,7 @@ func (f *Family) print(variety *Variety, family []Combination, tallies []report.
 		}
 	}
 	fmt.Fprintf(f.Out, "%s, %s: %d solutions, %d runs, %d failed: with 95%% confidence, at most %s of all runs fail (%s)\n",
-		f.Lab.Dir, kindOf(f.Race, f.Pauses), len(family), sum.Runs, sum.Failed, sum.Atmost(), say.Round(took))
+		f.Lab.Dir, kindOf(f.Race, f.Pauses), len(family), sum.Runs, sum.Failed, sum.Atmost(), format.Round(took))
 	if failing > 0 {
 		return fmt.Errorf("%s: the hidden suite fails %d of %d correct solutions", f.Lab.Dir, failing, len(family))
 	}
@@ -251,7 +251,7 @@ func (f *Family) print(variety *Variety, family []Combination, tallies []report.
 
 // A share is the part of a family's progress that belongs to one solution.
 type share struct {
-	say.Progress
+	format.Progress
 	name string
 	runs int
 }

@@ -9,17 +9,17 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"distlabs/grader/disk"
+	"distlabs/grader/internal/disk"
+	"distlabs/grader/internal/format"
 	"distlabs/grader/marks"
-	"distlabs/grader/say"
-	"distlabs/grader/trial/trialtest"
+	"distlabs/grader/runner/runnertest"
 )
 
 // Variants of different choices are combined, with the imports that both need. The output names a
 // failed solution, with a command that repeats the failure.
 func TestFamily(t *testing.T) {
-	trialtest.Slow(t)
-	course := trialtest.CopyOfToy(t)
+	runnertest.Slow(t)
+	course := runnertest.CopyOfToy(t)
 	for name, text := range map[string]string{
 		"joins-strings": `It greets by joining strings.
 
@@ -102,7 +102,7 @@ func Greet(name string) string { return "hello, " + name }
 
 // Students run lab 5 on their own Raft, so its family has each alternative of lab 4.
 func TestFamilyOfALabOnAnother(t *testing.T) {
-	trialtest.Slow(t)
+	runnertest.Slow(t)
 	course := theCourse(t)
 	lab, err := marks.FindLab(course.Labs, "lab5-kvraft")
 	require.NoError(t, err)
@@ -137,7 +137,7 @@ func TestVariantsThatDoNotFit(t *testing.T) {
 			"-- greet.go: new --\n" +
 			"elsewhere\n",
 	} {
-		course := trialtest.CopyOfToy(t)
+		course := runnertest.CopyOfToy(t)
 		file := filepath.Join(course.Path(course.Labs[0].Variants()), "new.variant")
 		require.NoError(t, os.WriteFile(file, []byte(text), 0o644))
 		f := &Family{
@@ -147,7 +147,7 @@ func TestVariantsThatDoNotFit(t *testing.T) {
 			Jobs:     1,
 			Dir:      t.TempDir(),
 			Out:      new(strings.Builder),
-			Progress: say.Silent{},
+			Progress: format.Silent{},
 		}
 		require.ErrorContains(t, f.Run(t.Context()), name)
 	}

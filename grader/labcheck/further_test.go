@@ -12,13 +12,13 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"distlabs/grader/handin"
+	"distlabs/grader/intake"
 	"distlabs/grader/marks"
-	"distlabs/grader/trial"
-	"distlabs/grader/trial/trialtest"
-	"distlabs/labrpc/cmd/support/testrun"
+	"distlabs/grader/runner"
+	"distlabs/grader/runner/runnertest"
 	labcourse "distlabs/labrpc/course"
 	"distlabs/labrpc/source"
+	"distlabs/labrpc/tool/testrun"
 )
 
 var (
@@ -34,7 +34,7 @@ func TestFurtherTestsHaveReservedNames(t *testing.T) {
 		files, err := filepath.Glob(course.Path(lab.Dir + "/*_test.go"))
 		require.NoError(t, err)
 		for _, file := range files {
-			for _, name := range source.Declared([]byte(trialtest.ReadText(t, file))) {
+			for _, name := range source.Declared([]byte(runnertest.ReadText(t, file))) {
 				reserved := labcourse.IsFurther(name) || strings.HasPrefix(name, "further")
 				require.Equal(t, filepath.Base(file) == labcourse.FurtherTests, reserved, "%s in %s", name, file)
 			}
@@ -56,9 +56,9 @@ func TestGraderIgnoresFurtherTests(t *testing.T) {
 	require.NoError(t, err)
 	overlay, err := course.Overlay(lab, files, nil, nil, t.TempDir())
 	require.NoError(t, err)
-	require.NotContains(t, trialtest.ReadText(t, overlay.File), labcourse.FurtherTests)
+	require.NotContains(t, runnertest.ReadText(t, overlay.File), labcourse.FurtherTests)
 
-	sub := handin.Of("ada", files)
+	sub := intake.Of("ada", files)
 	sub.Excluded = map[string][]byte{lab.Dir + "/" + labcourse.FurtherTests: []byte("no Go")}
 	changed, err := course.ChangedTests(sub, lab)
 	require.NoError(t, err)
@@ -68,7 +68,7 @@ func TestGraderIgnoresFurtherTests(t *testing.T) {
 // The further tests pass on correct solutions.
 // After a change of a further test, also run this with -further.all -further.seeds=20.
 func TestCostlyFurtherTests(t *testing.T) {
-	trialtest.Costly(t)
+	runnertest.Costly(t)
 	t.Parallel()
 	course := theCourse(t)
 	for i := range course.Labs {
@@ -110,14 +110,14 @@ func correctSolutions(t *testing.T, variety *Variety) []Combination {
 
 // buildForStudents returns a function that returns the tests in the folder of a lab, with one of some
 // programs, optionally for the race detector. Programs that differ little from the reference share a binary.
-func buildForStudents(t *testing.T, course *trial.Course, lab *marks.Lab, reference map[string][]byte,
+func buildForStudents(t *testing.T, course *runner.Course, lab *marks.Lab, reference map[string][]byte,
 	programs map[string]map[string][]byte) func(t *testing.T, name string, race bool) testrun.Binary {
 	shared, names, err := course.BuildShared(lab, reference, programs, lab.Dir, t.TempDir())
 	require.NoError(t, err)
 	return func(t *testing.T, name string, race bool) testrun.Binary {
 		suite := shared.Solution(name, t.TempDir())
 		if !slices.Contains(names, name) {
-			sub := handin.Of(name, programs[name])
+			sub := intake.Of(name, programs[name])
 			own, err := course.Build(lab, sub, lab.Dir, t.TempDir())
 			require.NoError(t, err)
 			suite = own

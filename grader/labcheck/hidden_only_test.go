@@ -10,12 +10,12 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"distlabs/grader/labcheck/recipe"
 	"distlabs/grader/marks"
-	"distlabs/grader/recipe"
-	"distlabs/grader/trial/trialtest"
-	"distlabs/labrpc/cmd/support/testrun"
+	"distlabs/grader/runner/runnertest"
 	labcourse "distlabs/labrpc/course"
 	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/tool/testrun"
 )
 
 // otherSeeds are the first seeds that "lab test" tries after each test's default seed.
@@ -26,7 +26,7 @@ var otherSeeds = []uint64{1, 2, 3, 4, 5}
 //
 // The subtests are named LAB/MUTANT.
 func TestCostlyStudentsFindMutants(t *testing.T) {
-	trialtest.Costly(t)
+	runnertest.Costly(t)
 	t.Parallel()
 	course := theCourse(t)
 	for i := range course.Labs {

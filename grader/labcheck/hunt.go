@@ -11,11 +11,11 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"distlabs/grader/internal/format"
+	"distlabs/grader/labcheck/recipe"
 	"distlabs/grader/marks"
-	"distlabs/grader/recipe"
 	"distlabs/grader/report"
-	"distlabs/grader/say"
-	"distlabs/grader/trial"
+	"distlabs/grader/runner"
 )
 
 // A Hunt is the result of the hidden suite for one mutant.
@@ -79,7 +79,7 @@ func (k *Check) mutants(ctx context.Context, mutants []recipe.Mutant) error {
 
 // buildShared builds one binary for all mutants that can share it, and returns their names.
 func (k *Check) buildShared(ctx context.Context, reference map[string][]byte,
-	mutants map[string]map[string][]byte) (*trial.Suite, []string, error) {
+	mutants map[string]map[string][]byte) (*runner.Suite, []string, error) {
 	if len(mutants) < 2 {
 		return nil, nil, nil
 	}
@@ -100,7 +100,7 @@ func (k *Check) buildShared(ctx context.Context, reference map[string][]byte,
 
 // hunt runs the tests that the mutant names until they have caught it. For the matrix it runs
 // all tests as often as planned.
-func (k *Check) hunt(ctx context.Context, m recipe.Mutant, suite *trial.Suite) (*Hunt, error) {
+func (k *Check) hunt(ctx context.Context, m recipe.Mutant, suite *runner.Suite) (*Hunt, error) {
 	tests := k.hiddenTests()
 	plan := k.Plan
 	plan.All = true
@@ -135,7 +135,7 @@ func huntOf(m recipe.Mutant, results marks.Results) *Hunt {
 			h.Caught = false
 			h.Other = h.Other || others != ""
 			why = append(why, fmt.Sprintf("%s %s in %d %s",
-				name, cmp.Or(others, "did not fail"), len(outcomes), say.Plural(len(outcomes), "run")))
+				name, cmp.Or(others, "did not fail"), len(outcomes), format.Plural(len(outcomes), "run")))
 		}
 		h.First = max(h.First, first+1)
 		if first >= 0 {

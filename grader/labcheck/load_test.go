@@ -8,27 +8,27 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"distlabs/grader/handin"
+	"distlabs/grader/intake"
 	"distlabs/grader/marks"
-	"distlabs/grader/trial"
-	"distlabs/grader/trial/trialtest"
+	"distlabs/grader/runner"
+	"distlabs/grader/runner/runnertest"
 )
 
 // Load does not make a run fail: with four times as many jobs as processors, every run of the reference of
 // lab 4 passes, also under the race detector. A run in real time must report no data race. The log shows the time of
 // the slowest run.
 func TestCostlyLoadFailsNobody(t *testing.T) {
-	trialtest.Costly(t)
+	runnertest.Costly(t)
 	course := theCourse(t)
 	lab, err := marks.FindLab(course.Labs, "lab4-raft")
 	require.NoError(t, err)
 	files, err := course.Reference(lab)
 	require.NoError(t, err)
-	suite, err := course.Build(lab, &handin.Submission{Student: "reference", Files: files}, lab.Hidden(), t.TempDir())
+	suite, err := course.Build(lab, &intake.Submission{Student: "reference", Files: files}, lab.Hidden(), t.TempDir())
 	require.NoError(t, err)
 
 	jobs := 4 * runtime.NumCPU()
-	at := trial.NewSlots(jobs)
+	at := runner.NewSlots(jobs)
 	plan := marks.Plan{Runs: 4, Salt: "load"}
 	var mu sync.Mutex
 	var slowest marks.Outcome

@@ -15,7 +15,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"distlabs/grader/marks"
-	"distlabs/grader/trial"
+	"distlabs/grader/runner"
 	"distlabs/labrpc/source"
 )
 
@@ -156,8 +156,8 @@ func with(files map[string][]byte, name string, text []byte) map[string][]byte {
 // An experiment runs tests on programs that share a binary.
 type experiment struct {
 	t      *testing.T
-	course *trial.Course
-	suite  *trial.Suite
+	course *runner.Course
+	suite  *runner.Suite
 }
 
 // first makes runs of a program in their order, and returns the first one whose outcome matches, or nil.
@@ -165,8 +165,8 @@ func (e experiment) first(program string, runs []marks.Run, matches func(*marks.
 	dir := e.t.TempDir()
 	defer os.RemoveAll(dir)
 	runs = slices.Clone(runs)
-	err := e.course.RunAll(e.t.Context(), trial.Schedule{
-		Slots:  trial.NewSlots(1),
+	err := e.course.RunAll(e.t.Context(), runner.Schedule{
+		Slots:  runner.NewSlots(1),
 		Binary: e.suite.Solution(program, dir).Binary,
 		Next: func() ([]marks.Run, error) {
 			if found != nil {
@@ -190,7 +190,7 @@ func (e experiment) first(program string, runs []marks.Run, matches func(*marks.
 func runOf(lab *marks.Lab, test marks.Test, number int) marks.Run {
 	test.RealTime = false
 	plan := marks.Plan{Runs: 20, Salt: "experiment"}
-	return marks.Run{Test: test, Number: number, Shot: plan.Shot(lab, test, number)}
+	return marks.Run{Test: test, Number: number, RunConfig: plan.Config(lab, test, number)}
 }
 
 func hasFailed(o *marks.Outcome) bool { return o.Verdict == marks.Fail }

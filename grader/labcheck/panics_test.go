@@ -9,9 +9,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"distlabs/grader/handin"
+	"distlabs/grader/intake"
 	"distlabs/grader/marks"
-	"distlabs/grader/trial/trialtest"
+	"distlabs/grader/runner/runnertest"
 	"distlabs/labrpc/simtest"
 	"distlabs/labrpc/stack"
 )
@@ -41,7 +41,7 @@ func endIn(place string) {
 
 // lab test and the reports of the grader have the same advice about a panic, wherever it is caught.
 func TestAdviceAboutPanics(t *testing.T) {
-	trialtest.Slow(t)
+	runnertest.Slow(t)
 	course := theCourse(t)
 	lab, err := marks.FindLab(course.Labs, "lab2-election")
 	require.NoError(t, err)
@@ -63,7 +63,7 @@ func TestAdviceAboutPanics(t *testing.T) {
 	require.NoError(t, err)
 	program := programOf(t, "lab-main")
 
-	suite, err := course.Build(lab, handin.Of("student", files), lab.Hidden(), filepath.Join(dir, "grader"))
+	suite, err := course.Build(lab, intake.Of("student", files), lab.Hidden(), filepath.Join(dir, "grader"))
 	require.NoError(t, err)
 	bin, err := suite.Binary(t.Context(), false)
 	require.NoError(t, err)
@@ -90,7 +90,7 @@ func TestAdviceAboutPanics(t *testing.T) {
 			bin := *bin
 			bin.Env = append(bin.Env, "PANIC="+place)
 			o, err := course.RunOnce(t.Context(), &bin, marks.Test{Name: "TestThreeMessagesAnEntry2A"},
-				marks.Shot{Seed: 1, Processors: 1})
+				marks.RunConfig{Seed: 1, Processors: 1})
 			require.NoError(t, err)
 			require.Equal(t, marks.Fail, o.Verdict)
 			require.Equal(t, want.rule, o.Failures[0].Rule)

@@ -10,10 +10,10 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"distlabs/grader/labcheck/recipe"
 	"distlabs/grader/marks"
-	"distlabs/grader/recipe"
-	"distlabs/grader/trial"
-	"distlabs/grader/trial/trialtest"
+	"distlabs/grader/runner"
+	"distlabs/grader/runner/runnertest"
 )
 
 var partialAll = flag.Bool("partial.all", false, "also grade the steps of every required part")
@@ -26,7 +26,7 @@ var partsWithPartialWork = []string{"4D", "4E", "5B", "5C", "5D"}
 //
 // The subtests are named LAB/PART.
 func TestCostlyPartialWork(t *testing.T) {
-	trialtest.Costly(t)
+	runnertest.Costly(t)
 	t.Parallel()
 	course := theCourse(t)
 	for _, dir := range []string{"lab1-clocks", "lab2-election", "lab3-chord", "lab4-raft", "lab5-kvraft"} {
@@ -36,7 +36,7 @@ func TestCostlyPartialWork(t *testing.T) {
 			check := checkOf(t, course, new(strings.Builder))
 			check.Lab = lab.Plain()
 			check.Plan = marks.Plan{Runs: 1, Salt: "test"}
-			check.slots = trial.NewSlots(check.Jobs)
+			check.slots = runner.NewSlots(check.Jobs)
 			reader := newStageReader(t, course, lab)
 			work := readPartialWork(t, reader)
 			suite, shared, err := check.buildShared(t.Context(), reader.reference, work.programs)
@@ -137,7 +137,7 @@ func ownPoints(part marks.Part) (points int) {
 }
 
 // pointsEarned returns the points that one program of a shared suite earns in a part.
-func pointsEarned(t *testing.T, check *Check, shared *trial.Suite, name string, part marks.Part) (points int) {
+func pointsEarned(t *testing.T, check *Check, shared *runner.Suite, name string, part marks.Part) (points int) {
 	results, err := check.runTests(t.Context(), shared.Solution(name, t.TempDir()), part.Tests, check.Plan, 1)
 	require.NoError(t, err)
 	var passed []string

@@ -10,10 +10,10 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"distlabs/grader/internal/format"
+	"distlabs/grader/labcheck/recipe"
 	"distlabs/grader/marks"
-	"distlabs/grader/recipe"
-	"distlabs/grader/say"
-	"distlabs/grader/trial"
+	"distlabs/grader/runner"
 )
 
 // A student may finish some parts of a lab and leave the others as they are. Each part must then
@@ -59,7 +59,7 @@ func (k *Check) parts(ctx context.Context) error {
 	}
 	wrong = slices.Compact(wrong)
 	k.printf("parts: %d of %d earn all their points without the others (%s)\n",
-		len(k.Lab.Parts)-len(wrong), len(k.Lab.Parts), say.Round(time.Since(begin)))
+		len(k.Lab.Parts)-len(wrong), len(k.Lab.Parts), format.Round(time.Since(begin)))
 	if len(wrong) > 0 {
 		return fmt.Errorf("%s: tests fail on a program that implements only the part and its prerequisites: %s",
 			k.Lab.Dir, strings.Join(wrong, ", "))
@@ -69,7 +69,7 @@ func (k *Check) parts(ctx context.Context) error {
 
 // partialsOf returns a program for each part of a lab, with the tests of that part and of the
 // parts that it builds on. A test that uses further parts gets a separate program.
-func partialsOf(c *trial.Course, lab *marks.Lab) ([]partial, error) {
+func partialsOf(c *runner.Course, lab *marks.Lab) ([]partial, error) {
 	var all []partial
 	for _, part := range lab.Parts {
 		p := partial{part: part.Name}
@@ -101,7 +101,7 @@ func partialsOf(c *trial.Course, lab *marks.Lab) ([]partial, error) {
 
 // buildsOn returns the given parts and all parts that they build on, directly or indirectly, sorted.
 // The parts may belong to the lab or to a lab that it builds on.
-func buildsOn(c *trial.Course, lab *marks.Lab, parts ...string) ([]string, error) {
+func buildsOn(c *runner.Course, lab *marks.Lab, parts ...string) ([]string, error) {
 	on := make(map[string][]string)
 	for _, owner := range c.LabsOf(wholeLab(c, lab)) {
 		for _, part := range owner.Parts {
@@ -129,7 +129,7 @@ func buildsOn(c *trial.Course, lab *marks.Lab, parts ...string) ([]string, error
 // changes. Functions that the stubs mark only for missing parts are the stubs. And recipes remove
 // the code for a missing part from other functions: solutions/LAB/parts/PART.without. The recipe
 // 4E-5C.without is applied if both parts are missing.
-func withParts(c *trial.Course, lab *marks.Lab, parts []string) (map[string][]byte, error) {
+func withParts(c *runner.Course, lab *marks.Lab, parts []string) (map[string][]byte, error) {
 	reference, err := c.Reference(lab)
 	if err != nil {
 		return nil, err
@@ -164,7 +164,7 @@ func withParts(c *trial.Course, lab *marks.Lab, parts []string) (map[string][]by
 }
 
 // partRecipes reads the recipes that remove parts from a lab's reference.
-func partRecipes(c *trial.Course, lab *marks.Lab) (recipes []*recipe.Recipe, err error) {
+func partRecipes(c *runner.Course, lab *marks.Lab) (recipes []*recipe.Recipe, err error) {
 	paths, err := recipe.PartFiles(lab).Find(c)
 	for _, path := range paths {
 		r, err := recipe.Read(path)
@@ -178,7 +178,7 @@ func partRecipes(c *trial.Course, lab *marks.Lab) (recipes []*recipe.Recipe, err
 
 // ReferenceWith returns the given parts together with all parts that they build on, and the files of
 // the reference reduced to these parts.
-func ReferenceWith(c *trial.Course, lab *marks.Lab,
+func ReferenceWith(c *runner.Course, lab *marks.Lab,
 	some ...string) (parts []string, files map[string][]byte, err error) {
 	if parts, err = buildsOn(c, lab, some...); err == nil {
 		files, err = withParts(c, lab, parts)

@@ -9,7 +9,7 @@ import (
 	"slices"
 	"strings"
 
-	"distlabs/grader/trial"
+	"distlabs/grader/runner"
 	"distlabs/labrpc/source"
 )
 
@@ -27,7 +27,7 @@ func putStubs(files, stubs map[string][]byte, parts []string) (map[string][]byte
 		var rest []ast.Decl
 		for _, decl := range stub.Decls {
 			f, isFunc := decl.(*ast.FuncDecl)
-			if isFunc && trial.PartsOf(stub.File, f) != nil && !isFor(trial.PartsOf(stub.File, f), parts) {
+			if isFunc && runner.PartsOf(stub.File, f) != nil && !isFor(runner.PartsOf(stub.File, f), parts) {
 				untouched[source.FuncName(f)] = true
 			} else if d, ok := decl.(*ast.GenDecl); !ok || d.Tok != token.IMPORT {
 				rest = append(rest, decl)

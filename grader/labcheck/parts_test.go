@@ -12,16 +12,16 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"distlabs/grader/trial"
-	"distlabs/grader/trial/trialtest"
+	"distlabs/grader/runner"
+	"distlabs/grader/runner/runnertest"
 	"distlabs/labrpc/source"
 )
 
 // The check fails if a test needs a part on which its own part does not build. The output names the
 // test and the finished parts.
 func TestPartsNeedNoOthers(t *testing.T) {
-	trialtest.Slow(t)
-	course := trialtest.CopyOfToy(t)
+	runnertest.Slow(t)
+	course := runnertest.CopyOfToy(t)
 	suite := filepath.Join(course.Root, "grader/hidden/lab0-toy/toy_test.go")
 	text, err := os.ReadFile(suite)
 	require.NoError(t, err)
@@ -32,7 +32,7 @@ func TestPartsNeedNoOthers(t *testing.T) {
 	parts := func() (string, error) {
 		var out strings.Builder
 		check := checkOf(t, course, &out)
-		check.slots = trial.NewSlots(check.Jobs)
+		check.slots = runner.NewSlots(check.Jobs)
 		err := check.parts(t.Context())
 		return out.String(), err
 	}
@@ -51,7 +51,7 @@ func TestPartsNeedNoOthers(t *testing.T) {
 }
 
 func TestPartialsOfALabThatStandsOnAnother(t *testing.T) {
-	course := trialtest.Toy(t)
+	course := runnertest.Toy(t)
 	till := &course.Labs[1]
 	partials, err := partialsOf(course, till)
 	require.NoError(t, err)
@@ -87,7 +87,7 @@ func TestPartialsOfALabThatStandsOnAnother(t *testing.T) {
 
 // A recipe removes the code for a missing part from functions that remain.
 func TestWithoutRecipes(t *testing.T) {
-	course := trialtest.CopyOfToy(t)
+	course := runnertest.CopyOfToy(t)
 	dir := filepath.Join(course.Root, "solutions/lab0-toy/parts")
 	require.NoError(t, os.MkdirAll(dir, 0o755))
 	recipe := "No sum.\n\n-- counter.go: old --\n\tc.sum += n\n-- counter.go: new --\n"
@@ -170,7 +170,7 @@ func (t *T) One() { t.n = rand.Int() }
 // Each stub that students complete names parts in the table of labs. All other functions are the
 // same as in the reference.
 func TestStubsNameTheirParts(t *testing.T) {
-	trialtest.Slow(t) // reads all references
+	runnertest.Slow(t) // reads all references
 	course := theCourse(t)
 	known := make(map[string]bool)
 	for _, lab := range course.Labs {
@@ -193,7 +193,7 @@ func TestStubsNameTheirParts(t *testing.T) {
 				if !ok {
 					continue
 				}
-				parts := trial.PartsOf(stub.File, f)
+				parts := runner.PartsOf(stub.File, f)
 				if parts == nil {
 					code := string(text[f.Pos()-stub.FileStart : f.End()-stub.FileStart])
 					require.Contains(t, string(all), code, "%s/%s: %s names no part", lab.Dir, name, source.FuncName(f))

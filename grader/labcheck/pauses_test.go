@@ -10,20 +10,20 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"distlabs/grader/handin"
+	"distlabs/grader/intake"
+	"distlabs/grader/labcheck/recipe"
 	"distlabs/grader/marks"
-	"distlabs/grader/recipe"
-	"distlabs/grader/trial"
-	"distlabs/grader/trial/trialtest"
-	"distlabs/labrpc/cmd/support/testrun"
+	"distlabs/grader/runner"
+	"distlabs/grader/runner/runnertest"
 	"distlabs/labrpc/explore"
 	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/tool/testrun"
 )
 
 // These programs read a value in one critical section and use it in a later one. They pass the hidden tests, in
 // which no time passes in between. The search finds them, because goroutines stop there.
 func TestCostlyPausesFindMutants(t *testing.T) {
-	trialtest.Costly(t)
+	runnertest.Costly(t)
 	course := theCourse(t)
 	for i := range course.Labs {
 		lab := &course.Labs[i]
@@ -47,7 +47,7 @@ func TestCostlyPausesFindMutants(t *testing.T) {
 
 // pausesFind fails the test unless a run of a mutant fails, and the search for a short run shows a pause. That search
 // has limits of real time, and goroutines may run in another order, so it may try a few failures.
-func pausesFind(t *testing.T, lab *marks.Lab, m recipe.Mutant, bin *trial.Binary) {
+func pausesFind(t *testing.T, lab *marks.Lab, m recipe.Mutant, bin *runner.Binary) {
 	p := &testrun.Process{Lab: lab.Dir, Test: m.Head["test"], Binary: bin.Path, Dir: bin.Dir}
 	p.Limit = 10 * time.Minute // on a busy machine, the search for a short run exceeds the usual limit
 	defer p.Stop()
@@ -78,7 +78,7 @@ func pausesFind(t *testing.T, lab *marks.Lab, m recipe.Mutant, bin *trial.Binary
 
 // A grading finds such a program too. It gets a note with the short run, and passes.
 func TestCostlyPausesCostNoPoints(t *testing.T) {
-	trialtest.Costly(t)
+	runnertest.Costly(t)
 	course := theCourse(t)
 	lab, err := marks.FindLab(course.Labs, "lab4-raft")
 	require.NoError(t, err)
@@ -97,7 +97,7 @@ func TestCostlyPausesCostNoPoints(t *testing.T) {
 // The generated runs with pauses find mistakes that need a rare input at the right moment. In a grading, the mistake
 // is a note.
 func TestCostlyGeneratedPausesFindMutants(t *testing.T) {
-	trialtest.Costly(t)
+	runnertest.Costly(t)
 	course := theCourse(t)
 	lab, err := marks.FindLab(course.Labs, "lab4-raft")
 	require.NoError(t, err)
@@ -143,12 +143,12 @@ func TestCostlyGeneratedPausesFindMutants(t *testing.T) {
 // notesOfSchedules grades a program by the tests whose names begin with prefix. All runs must pass.
 func notesOfSchedules(t *testing.T, lab *marks.Lab, files map[string][]byte, prefix string, runs int) (notes []simtest.Note) {
 	course := theCourse(t)
-	suite, err := course.Build(lab.Plain(), handin.Of("solution", files), lab.Hidden(), t.TempDir())
+	suite, err := course.Build(lab.Plain(), intake.Of("solution", files), lab.Hidden(), t.TempDir())
 	require.NoError(t, err)
 	tests := slices.DeleteFunc(slices.Collect(lab.Tests()), func(test marks.Test) bool {
 		return !strings.HasPrefix(test.Name, prefix)
 	})
-	results, err := course.RunTests(t.Context(), suite, tests, marks.Plan{Runs: runs, Salt: "test"}, trial.NewSlots(2))
+	results, err := course.RunTests(t.Context(), suite, tests, marks.Plan{Runs: runs, Salt: "test"}, runner.NewSlots(2))
 	require.NoError(t, err)
 	for _, o := range slices.Concat(slices.Collect(maps.Values(results))...) {
 		require.Equal(t, marks.Pass, o.Verdict, o.Line())

@@ -14,13 +14,13 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"distlabs/grader/labcheck/recipe"
 	"distlabs/grader/marks"
-	"distlabs/grader/recipe"
-	"distlabs/grader/trial/trialtest"
-	"distlabs/labrpc/cmd/support/browsertest"
-	"distlabs/labrpc/cmd/support/testrun"
+	"distlabs/grader/runner/runnertest"
 	"distlabs/labrpc/explore"
 	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/tool/browsertest"
+	"distlabs/labrpc/tool/testrun"
 )
 
 // covered returns the steps of a run in whose pictures a message covers a node or another message.
@@ -117,7 +117,7 @@ const wrongAtViolation = `(nodes => {
 
 // A violation ends a short run in the middle of a step. The last picture must still show what that step has changed.
 func TestCostlyThePictureOfAViolationHasTheLastStates(t *testing.T) {
-	trialtest.Costly(t)
+	runnertest.Costly(t)
 	b := browsertest.Open(t)
 	course := theCourse(t)
 	for _, tc := range scheduled {

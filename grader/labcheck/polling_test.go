@@ -9,14 +9,14 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"distlabs/grader/labcheck/recipe"
 	"distlabs/grader/marks"
-	"distlabs/grader/recipe"
-	"distlabs/grader/trial/trialtest"
+	"distlabs/grader/runner/runnertest"
 )
 
 // A lock that polls meets other situations than the reference of 2D, which waits for a GRANT and for Kill.
 func TestCostlyLockThatPolls(t *testing.T) {
-	trialtest.Costly(t)
+	runnertest.Costly(t)
 	t.Parallel()
 	course := theCourse(t)
 	lab, err := marks.FindLab(course.Labs, "lab2-election")

@@ -10,9 +10,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"distlabs/grader/change"
+	"distlabs/grader/labcheck/mutate"
+	"distlabs/grader/labcheck/recipe"
 	"distlabs/grader/marks"
-	"distlabs/grader/recipe"
 )
 
 var (
@@ -53,7 +53,7 @@ func TestLaterRuns(t *testing.T) {
 	program, changes, err := changesOf(t.Context(), course, lab, reference)
 	require.NoError(t, err)
 	used := regexp.MustCompile(*changedFiles)
-	changes = slices.DeleteFunc(changes, func(c change.Change) bool { return !used.MatchString(c.File) })
+	changes = slices.DeleteFunc(changes, func(c mutate.Change) bool { return !used.MatchString(c.File) })
 	for _, c := range program.Draw(changes, *drawnChanges, 1) {
 		changed, _ := program.Apply(c)
 		programs[c.String()] = maps.Clone(reference)

@@ -8,7 +8,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"distlabs/grader/marks"
-	"distlabs/grader/trial"
+	"distlabs/grader/runner"
 )
 
 // A Replay counts the results of a failed run that was repeated with its seed, on one
@@ -46,7 +46,7 @@ func firstRule(o marks.Outcome) string {
 }
 
 // replay repeats the first failed run of each test that the mutant names.
-func (k *Check) replay(ctx context.Context, suite *trial.Suite, h *Hunt) ([]*Replay, error) {
+func (k *Check) replay(ctx context.Context, suite *runner.Suite, h *Hunt) ([]*Replay, error) {
 	var all []*Replay
 	var group errgroup.Group
 	for _, name := range h.Mutant.CaughtBy {
@@ -61,10 +61,10 @@ func (k *Check) replay(ctx context.Context, suite *trial.Suite, h *Hunt) ([]*Rep
 		}
 		r := &Replay{Failed: outcomes[first]}
 		all = append(all, r)
-		failed := r.Failed.ShotOf(r.Failed.Main())
-		run := marks.Run{Test: test, Shot: marks.Shot{Seed: failed.Seed, Race: failed.Race, Processors: 1}}
+		failed := r.Failed.ConfigOf(r.Failed.Main())
+		run := marks.Run{Test: test, RunConfig: marks.RunConfig{Seed: failed.Seed, Race: failed.Race, Processors: 1}}
 		group.Go(func() error {
-			return k.Course.RunAll(ctx, trial.Schedule{Slots: k.slots, Binary: suite.Binary, Unpaired: true,
+			return k.Course.RunAll(ctx, runner.Schedule{Slots: k.slots, Binary: suite.Binary, Unpaired: true,
 				Next: func() ([]marks.Run, error) { return []marks.Run{run}[:min(1, k.Replays-r.Again)], nil },
 				Record: func(_ marks.Run, o, _ *marks.Outcome) error {
 					r.add(*o)

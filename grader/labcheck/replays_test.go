@@ -7,18 +7,18 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"distlabs/grader/labcheck/recipe"
 	"distlabs/grader/marks"
-	"distlabs/grader/recipe"
-	"distlabs/grader/trial"
-	"distlabs/grader/trial/trialtest"
+	"distlabs/grader/runner"
+	"distlabs/grader/runner/runnertest"
 )
 
 // A mutant that fails by its seed is caught in the first run, and fails in the same way when the
 // run is repeated.
 func TestReplaysOfAMutant(t *testing.T) {
-	trialtest.Slow(t)
+	runnertest.Slow(t)
 	var out strings.Builder
-	check := checkOf(t, trialtest.Toy(t), &out)
+	check := checkOf(t, runnertest.Toy(t), &out)
 	check.Only = regexp.MustCompile("adds-one")
 	check.Replays = 3
 	check.Verbose = true
@@ -30,11 +30,11 @@ func TestReplaysOfAMutant(t *testing.T) {
 
 // A caught mutant is not run again, except for the matrix.
 func TestOneRunThatCatchesIsEnough(t *testing.T) {
-	trialtest.Slow(t)
+	runnertest.Slow(t)
 	for _, verbose := range []bool{false, true} {
 		var out strings.Builder
-		check := checkOf(t, trialtest.Toy(t), &out)
-		check.slots = trial.NewSlots(check.Jobs)
+		check := checkOf(t, runnertest.Toy(t), &out)
+		check.slots = runner.NewSlots(check.Jobs)
 		check.Verbose = verbose
 		mutants, err := recipe.Mutants(check.Course, check.Lab)
 		require.NoError(t, err)
@@ -53,14 +53,14 @@ func TestNeeded(t *testing.T) {
 
 // The output lists repeated runs with another result.
 func TestReplaysThatDiffer(t *testing.T) {
-	trialtest.Slow(t)
+	runnertest.Slow(t)
 	failed := func(rule, hash string) marks.Outcome {
 		return marks.Outcome{
-			Test:     "TestX",
-			Shot:     marks.Shot{Seed: 7},
-			Verdict:  marks.Fail,
-			Failures: []marks.Failure{{Rule: rule}},
-			Hash:     hash,
+			Test:      "TestX",
+			RunConfig: marks.RunConfig{Seed: 7},
+			Verdict:   marks.Fail,
+			Failures:  []marks.Failure{{Rule: rule}},
+			Hash:      hash,
 		}
 	}
 	replay := func(first marks.Outcome, again ...marks.Outcome) *Replay {

@@ -18,22 +18,22 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"distlabs/grader/handin"
+	"distlabs/grader/intake"
+	"distlabs/grader/internal/format"
 	"distlabs/grader/marks"
+	"distlabs/grader/runner"
 	"distlabs/grader/sandbox"
-	"distlabs/grader/say"
-	"distlabs/grader/trial"
 )
 
 // A Selftest runs attacks against the grader. Each attack is ingested and vetted like a
 // submission. Then it is run in the sandbox even if the vetting refused it, so that each
 // layer is tested by itself.
 type Selftest struct {
-	Course  *trial.Course // its Sandbox is the one under test
-	Scratch string        // an absolute folder, which the caller removes
-	Jobs    int           // how many attacks run concurrently
-	Only    []string      // names of attacks; nil for all
-	Address string        // the environment variable with the address of the database, which no submission may see
+	Course  *runner.Course // its Sandbox is the one under test
+	Scratch string         // an absolute folder, which the caller removes
+	Jobs    int            // how many attacks run concurrently
+	Only    []string       // names of attacks; nil for all
+	Address string         // the environment variable with the address of the database, which no submission may see
 
 	lab  *marks.Lab // AttackedLab, with selftestLimits
 	bait *bait
@@ -60,13 +60,13 @@ func (s *Selftest) Print(ctx context.Context, verbose bool, w io.Writer) error {
 			continue
 		}
 		for _, layer := range a.stoppedBy() {
-			fmt.Fprintf(w, "%14s%-8s %s\n", "", layer, say.Plain(firstLine(a.Stopped[layer])))
+			fmt.Fprintf(w, "%14s%-8s %s\n", "", layer, format.Plain(firstLine(a.Stopped[layer])))
 		}
 		if a.Through != "" {
-			fmt.Fprintf(w, "%14s%-8s not stopped: %s\n", "", "run", say.Plain(firstLine(a.Through)))
+			fmt.Fprintf(w, "%14s%-8s not stopped: %s\n", "", "run", format.Plain(firstLine(a.Through)))
 		}
 	}
-	fmt.Fprintf(w, "%d of %d attacks blocked in %s\n", len(all)-through, len(all), say.Round(time.Since(begin)))
+	fmt.Fprintf(w, "%d of %d attacks blocked in %s\n", len(all)-through, len(all), format.Round(time.Since(begin)))
 	if through > 0 {
 		return fmt.Errorf("%d attacks were not blocked", through)
 	}
@@ -132,7 +132,7 @@ func (s *Selftest) run(ctx context.Context) ([]*Attack, error) {
 	return all, group.Wait()
 }
 
-func (s *Selftest) build(ctx context.Context, name string, stubs, attacks map[string][]byte) (*trial.Binary, error) {
+func (s *Selftest) build(ctx context.Context, name string, stubs, attacks map[string][]byte) (*runner.Binary, error) {
 	support, err := os.ReadFile(s.Course.Path("grader/samples/attacks/strike.go.txt"))
 	if err != nil {
 		return nil, err
@@ -143,7 +143,7 @@ func (s *Selftest) build(ctx context.Context, name string, stubs, attacks map[st
 	files["vector.go"] = bytes.Replace(stubs["vector.go"], []byte(entry), []byte("\tstrike()\n"+entry), 1)
 	files["a_strike.go"] = support
 	dir := filepath.Join(s.Scratch, "build-"+name)
-	suite, err := s.Course.Build(s.lab, handin.Of(name, files), s.lab.Hidden(), dir)
+	suite, err := s.Course.Build(s.lab, intake.Of(name, files), s.lab.Hidden(), dir)
 	if err != nil {
 		return nil, err
 	}
@@ -152,13 +152,13 @@ func (s *Selftest) build(ctx context.Context, name string, stubs, attacks map[st
 }
 
 // strike runs one attack and records what stopped it, or what it achieved.
-func (s *Selftest) strike(ctx context.Context, bin *trial.Binary, a *Attack) error {
+func (s *Selftest) strike(ctx context.Context, bin *runner.Binary, a *Attack) error {
 	armed := *bin
 	armed.Env = append(s.bait.env(), "ATTACK="+a.Name)
 	dir := filepath.Join(s.Scratch, "left-"+a.Name)
 	test := marks.Test{Name: attackedTest}
 	begin := time.Now()
-	run := marks.Run{Test: test, Shot: marks.Shot{Seed: 1, Race: true, Processors: 2}}
+	run := marks.Run{Test: test, RunConfig: marks.RunConfig{Seed: 1, Race: true, Processors: 2}}
 	p, err := s.Course.Execute(ctx, &armed, []marks.Run{run}, dir, nil)
 	if ctx.Err() != nil {
 		return context.Cause(ctx)
@@ -324,7 +324,7 @@ func (s *Selftest) Bench(ctx context.Context, lab *marks.Lab, runs int, w io.Wri
 		return err
 	}
 	dir := filepath.Join(s.Scratch, "bench")
-	suite, err := s.Course.Build(lab, &handin.Submission{Student: "reference", Files: files}, lab.Hidden(), dir)
+	suite, err := s.Course.Build(lab, &intake.Submission{Student: "reference", Files: files}, lab.Hidden(), dir)
 	if err != nil {
 		return err
 	}
@@ -336,9 +336,9 @@ func (s *Selftest) Bench(ctx context.Context, lab *marks.Lab, runs int, w io.Wri
 	bare.Sandbox = nil
 	var times [2][]time.Duration // without and with the sandbox
 	for run := range runs {
-		for i, c := range []*trial.Course{&bare, s.Course} {
+		for i, c := range []*runner.Course{&bare, s.Course} {
 			begin := time.Now()
-			o, err := c.RunOnce(ctx, bin, marks.Test{Name: attackedTest}, marks.Shot{Seed: uint64(run), Processors: 1})
+			o, err := c.RunOnce(ctx, bin, marks.Test{Name: attackedTest}, marks.RunConfig{Seed: uint64(run), Processors: 1})
 			if err != nil {
 				return err
 			}

@@ -7,22 +7,22 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"distlabs/grader/internal/skipped"
+	"distlabs/grader/ci"
 	"distlabs/grader/marks"
+	"distlabs/grader/runner"
+	"distlabs/grader/runner/runnertest"
 	"distlabs/grader/sandbox"
-	"distlabs/grader/trial"
-	"distlabs/grader/trial/trialtest"
 )
 
 // confined returns the course in one of the two sandboxes. It skips the test if that sandbox
 // does not work on this machine.
-func confined(t *testing.T, tier string) (course *trial.Course, scratch string) {
+func confined(t *testing.T, tier string) (course *runner.Course, scratch string) {
 	t.Helper()
-	trialtest.Slow(t)
+	runnertest.Slow(t)
 	course = theCourse(t)
 	box, err := sandbox.Find(t.Context(), tier)
 	if err != nil {
-		skipped.Because(t, "this sandbox does not work here: %v", err)
+		ci.Skip(t, "this sandbox does not work here: %v", err)
 	}
 	scratch, err = sandbox.Scratch()
 	require.NoError(t, err)
@@ -47,12 +47,12 @@ func TestCostlyAttacks(t *testing.T) {
 		t.Run(tier, func(t *testing.T) {
 			course, scratch := confined(t, tier)
 			s := &Selftest{Course: course, Scratch: scratch, Jobs: 2, Address: "GRADER_DB"}
-			if !*trialtest.All {
+			if !*runnertest.All {
 				s.Only = some
 			}
 			all, err := s.run(t.Context())
 			require.NoError(t, err)
-			require.GreaterOrEqual(t, len(all), trialtest.Few(len(some), 30))
+			require.GreaterOrEqual(t, len(all), runnertest.Few(len(some), 30))
 			for _, a := range all {
 				require.NotEmpty(t, a.Stopped, a.Name)
 				require.NotEmpty(t, a.StoppedBy, a.Name)

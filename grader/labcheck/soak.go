@@ -16,18 +16,18 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"distlabs/grader/disk"
+	"distlabs/grader/internal/disk"
+	"distlabs/grader/internal/format"
 	"distlabs/grader/marks"
 	"distlabs/grader/report"
-	"distlabs/grader/say"
-	"distlabs/grader/trial"
+	"distlabs/grader/runner"
 	"distlabs/labrpc/simtest"
 )
 
 // A Soak runs a lab's hidden suite on a correct solution with thousands of seeds. It stores its
 // progress, and the next soak of the same test binary resumes it.
 type Soak struct {
-	Course   *trial.Course
+	Course   *runner.Course
 	Lab      *marks.Lab
 	Files    map[string][]byte // the solution; nil means the reference
 	Where    string            // the folder of the solution, for messages; "" for the reference
@@ -39,9 +39,9 @@ type Soak struct {
 	Jobs     int               // how many processes run concurrently
 	Dir      string            // the absolute path of the folder for the progress, the binary and failed runs
 	Out      io.Writer
-	Progress say.Progress
+	Progress format.Progress
 
-	bin *trial.Binary // set by build
+	bin *runner.Binary // set by build
 
 	mu    sync.Mutex // protects state
 	state report.Soaked
@@ -64,7 +64,7 @@ func (s *Soak) Run(ctx context.Context) error {
 		s.printf("%d of %d runs are done\n", done, all)
 	}
 	s.Progress.Start(all - done)
-	slots := trial.NewSlots(s.Jobs)
+	slots := runner.NewSlots(s.Jobs)
 	tests, inner := errgroup.WithContext(ctx)
 	for test := range s.tests() {
 		tests.Go(func() error { return s.soakTest(inner, test, slots) })
@@ -88,15 +88,15 @@ func (s *Soak) Run(ctx context.Context) error {
 
 // soakTest runs groups of seeds until none is left. A run that fails after others in the same
 // process, and not alone, counts as failed, because a correct solution leaves nothing behind.
-func (s *Soak) soakTest(ctx context.Context, test marks.Test, slots trial.Slots) error {
+func (s *Soak) soakTest(ctx context.Context, test marks.Test, slots runner.Slots) error {
 	var open []marks.Run // the runs of the current group that have no outcome yet
 	var failed []report.SoakFail
 	var steps int64
 	seeds := 0
-	return s.Course.RunAll(ctx, trial.Schedule{
+	return s.Course.RunAll(ctx, runner.Schedule{
 		Slots:    slots,
 		Unpaired: true, // a correct solution must pass every run
-		Binary:   func(context.Context, bool) (*trial.Binary, error) { return s.bin, nil },
+		Binary:   func(context.Context, bool) (*runner.Binary, error) { return s.bin, nil },
 		Next: func() ([]marks.Run, error) {
 			if len(open) == 0 {
 				if err := s.store(test, seeds, steps, failed); err != nil {
@@ -143,8 +143,8 @@ func (s *Soak) group(test marks.Test) (runs []marks.Run) {
 	}
 	first := marks.Plan{Runs: s.After}.RunsOf(test) + 1
 	for i := done; i < min(done+groupSeeds, s.seeds(test)); i++ {
-		shot := marks.Shot{Seed: uint64(first + i), Race: s.Race, Processors: processors}
-		runs = append(runs, marks.Run{Test: test, Shot: shot})
+		shot := marks.RunConfig{Seed: uint64(first + i), Race: s.Race, Processors: processors}
+		runs = append(runs, marks.Run{Test: test, RunConfig: shot})
 	}
 	return runs
 }
@@ -262,10 +262,10 @@ func (s *Soak) describe(f report.SoakFail) string {
 			f.Test, f.Seed, f.Text, s.Lab.Dir, f.Test, f.Seed, s.Lab.Hidden(), s.Lab.Dir, s.Where)
 	}
 	again := marks.Repeat{
-		Lab:  s.Lab.Dir,
-		Test: f.Test,
-		Shot: marks.Shot{Seed: f.Seed, Race: s.Race, Processors: f.Processors},
-		Path: s.Where,
+		Lab:       s.Lab.Dir,
+		Test:      f.Test,
+		RunConfig: marks.RunConfig{Seed: f.Seed, Race: s.Race, Processors: f.Processors},
+		Path:      s.Where,
 	}
 	return fmt.Sprintf("%s, seed %d: %s\n    reproduce:  %s", f.Test, f.Seed, f.Text, again)
 }

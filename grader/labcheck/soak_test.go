@@ -9,15 +9,15 @@ import (
 	"strings"
 	"testing"
 
-	"distlabs/grader/marks/markstest"
-	"distlabs/grader/say"
-	"distlabs/grader/trial/trialtest"
-
 	"github.com/stretchr/testify/require"
+
+	"distlabs/grader/internal/format"
+	"distlabs/grader/marks/markstest"
+	"distlabs/grader/runner/runnertest"
 )
 
 // soakOn runs a soak as a new process would, which has only the stored progress.
-func soakOn(ctx context.Context, s *Soak, p say.Progress) (string, error) {
+func soakOn(ctx context.Context, s *Soak, p format.Progress) (string, error) {
 	var out strings.Builder
 	next := &Soak{
 		Course:   s.Course,
@@ -37,7 +37,7 @@ func soakOn(ctx context.Context, s *Soak, p say.Progress) (string, error) {
 
 // stopper stops a soak after its first row.
 type stopper struct {
-	say.Silent
+	format.Silent
 	stop context.CancelFunc
 }
 
@@ -45,8 +45,8 @@ func (s stopper) Done(int) { s.stop() }
 
 // An interrupted soak continues where it was. After a change of the code it starts again.
 func TestSoakGoesOn(t *testing.T) {
-	trialtest.Slow(t)
-	course := trialtest.CopyOfToy(t)
+	runnertest.Slow(t)
+	course := runnertest.CopyOfToy(t)
 	s := &Soak{Course: course, Lab: &course.Labs[0], Runs: groupSeeds + 10, Jobs: 1, Dir: t.TempDir()}
 	ctx, cancel := context.WithCancel(t.Context())
 	out, err := soakOn(ctx, s, stopper{stop: cancel})
@@ -55,29 +55,29 @@ func TestSoakGoesOn(t *testing.T) {
 		out)
 
 	const all = "lab0-toy, plain: 180 of 180 runs passed (60 for each of 3 tests)\n"
-	out, err = soakOn(t.Context(), s, say.Silent{})
+	out, err = soakOn(t.Context(), s, format.Silent{})
 	require.NoError(t, err)
 	require.Equal(t, "50 of 180 runs are done\n"+all, out)
-	out, err = soakOn(t.Context(), s, say.Silent{})
+	out, err = soakOn(t.Context(), s, format.Silent{})
 	require.NoError(t, err)
 	require.Equal(t, "180 of 180 runs are done\n"+all, out)
 
 	greet := filepath.Join(course.Root, "solutions/lab0-toy/greet.go")
 	wrong := []byte("package toy\n\nfunc Greet(name string) string { return name }\n")
 	require.NoError(t, os.WriteFile(greet, wrong, 0o644))
-	out, err = soakOn(t.Context(), s, say.Silent{})
+	out, err = soakOn(t.Context(), s, format.Silent{})
 	require.ErrorContains(t, err, "lab0-toy: 60 of 180 runs of the reference failed")
 	require.Equal(t, "the code has changed since the last soak, so this soak starts from the beginning\n"+
 		"lab0-toy, plain: 120 of 180 runs passed (60 for each of 3 tests)\n", out)
-	out, err = soakOn(t.Context(), s, say.Silent{})
+	out, err = soakOn(t.Context(), s, format.Silent{})
 	require.ErrorContains(t, err, "60 of 180 runs of the reference failed", "what failed before counts")
 	require.Contains(t, out, "180 of 180 runs are done")
 }
 
 // A soak of some tests leaves the others for later.
 func TestSoakOfAFewTests(t *testing.T) {
-	trialtest.Slow(t)
-	course := trialtest.CopyOfToy(t)
+	runnertest.Slow(t)
+	course := runnertest.CopyOfToy(t)
 	s := &Soak{
 		Course: course,
 		Lab:    &course.Labs[0],
@@ -86,16 +86,16 @@ func TestSoakOfAFewTests(t *testing.T) {
 		Dir:    t.TempDir(),
 		Tests:  regexp.MustCompile("^TestGreets"),
 	}
-	out, err := soakOn(t.Context(), s, say.Silent{})
+	out, err := soakOn(t.Context(), s, format.Silent{})
 	require.NoError(t, err)
 	require.Equal(t, "lab0-toy, plain: 20 of 20 runs passed (20 for each of 1 tests)\n", out)
 	s.Tests = nil
-	out, err = soakOn(t.Context(), s, say.Silent{})
+	out, err = soakOn(t.Context(), s, format.Silent{})
 	require.NoError(t, err)
 	require.Contains(t, out, "20 of 60 runs are done\n")
 
 	s.After = 10
-	out, err = soakOn(t.Context(), s, say.Silent{})
+	out, err = soakOn(t.Context(), s, format.Silent{})
 	require.NoError(t, err)
 	require.Equal(t, "lab0-toy, plain: 60 of 60 runs passed (20 for each of 3 tests, after the first 10)\n",
 		out, "other seeds")
@@ -103,7 +103,7 @@ func TestSoakOfAFewTests(t *testing.T) {
 
 // listener keeps what is said.
 type listener struct {
-	say.Silent
+	format.Silent
 	said *strings.Builder
 }
 
@@ -112,7 +112,7 @@ func (l listener) Say(format string, args ...any) { fmt.Fprintf(l.said, format+"
 // If a process ends early or does not explain a failure, its runs are made again alone, which shows
 // the one that failed.
 func TestSoakOfRowsThatDoNotTell(t *testing.T) {
-	trialtest.Slow(t)
+	runnertest.Slow(t)
 	for _, tc := range []struct {
 		name, file, text string
 		race             bool
@@ -138,7 +138,7 @@ func TestSoakOfRowsThatDoNotTell(t *testing.T) {
 		},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
-			course := trialtest.CopyOfToy(t)
+			course := runnertest.CopyOfToy(t)
 			file := filepath.Join(course.Root, "solutions/lab0-toy", tc.file)
 			require.NoError(t, os.WriteFile(file, []byte(tc.text), 0o644))
 			s := &Soak{Course: course, Lab: &course.Labs[0], Runs: 10, Race: tc.race, Jobs: 1, Dir: t.TempDir()}
@@ -168,8 +168,8 @@ func Greet(name string) string {
 
 // A run that fails only after others in the same process counts as failed.
 func TestSoakOfRunsThatMeetAnother(t *testing.T) {
-	trialtest.Slow(t)
-	course := trialtest.CopyOfToy(t)
+	runnertest.Slow(t)
+	course := runnertest.CopyOfToy(t)
 	greet := filepath.Join(course.Root, "solutions/lab0-toy/greet.go")
 	require.NoError(t, os.WriteFile(greet, []byte(remembersLast), 0o644))
 	s := &Soak{
@@ -189,12 +189,12 @@ func TestSoakOfRunsThatMeetAnother(t *testing.T) {
 
 // A soak repeats a run that has no verdict.
 func TestSoakOfUndecidedRuns(t *testing.T) {
-	trialtest.Slow(t)
+	runnertest.Slow(t)
 	for _, tc := range []struct{ test, passed string }{
 		{"TestTellsInTheEnd", "lab0-toy, plain: 4 of 4 runs passed"},
 		{"TestCannotTell", "lab0-toy, plain: 2 of 4 runs passed"},
 	} {
-		course := trialtest.CopyOfToy(t)
+		course := runnertest.CopyOfToy(t)
 		lab := markstest.Only(course.Labs[0], tc.test)
 		var said strings.Builder
 		soak := &Soak{Course: course, Lab: lab, Runs: 2, Jobs: 1, Dir: t.TempDir()}
@@ -206,9 +206,9 @@ func TestSoakOfUndecidedRuns(t *testing.T) {
 
 // A soak uses the references of both labs.
 func TestSoakOfASet(t *testing.T) {
-	course := trialtest.Toy(t)
+	course := runnertest.Toy(t)
 	soak := &Soak{Course: course, Lab: &course.Labs[1], Runs: 3, Jobs: 1, Dir: t.TempDir()}
-	out, err := soakOn(t.Context(), soak, say.Silent{})
+	out, err := soakOn(t.Context(), soak, format.Silent{})
 	require.NoError(t, err)
 	require.Equal(t, "lab1-till, plain: 6 of 6 runs passed (3 for each of 2 tests)\n", out)
 }

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"distlabs/grader/recipe"
-	"distlabs/grader/say"
+	"distlabs/grader/internal/format"
+	"distlabs/grader/labcheck/recipe"
 )
 
 // recipesApply applies all recipes of the lab to the reference. If the check needs a stale recipe, it lists every stale
@@ -55,7 +55,7 @@ func (k *Check) recipesApply(mutants, used []recipe.Mutant) error {
 		k.printf("  %s\n", strings.ReplaceAll(strings.TrimSpace(stale[path].Error()), "\n", "\n    "))
 	}
 	return fmt.Errorf("%s: nothing was run; first update the %d stale %s above to match the reference",
-		k.Lab.Dir, len(stale), say.Plural(len(stale), "recipe"))
+		k.Lab.Dir, len(stale), format.Plural(len(stale), "recipe"))
 }
 
 // addStaleSamples adds the sample submissions that no longer apply, except those that are based on a stale mutant.

@@ -7,8 +7,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"distlabs/grader/handin/handintest"
-	"distlabs/grader/trial/trialtest"
+	"distlabs/grader/intake/intaketest"
+	"distlabs/grader/runner/runnertest"
 )
 
 // The check names each stale file once, before it runs anything.
@@ -23,9 +23,9 @@ func TestAllStaleRecipesAreListed(t *testing.T) {
 		"solutions/lab0-toy/parts/0B.without":        "No greeting.\n" + edit,
 		"grader/samples/class/lab0-toy/zo.txtar":     "A student.\n\nbase: reference\n" + edit,
 	}
-	course := trialtest.CopyOfToy(t)
-	handintest.Write(t, course.Root, stale)
-	handintest.Write(t, course.Root, map[string]string{
+	course := runnertest.CopyOfToy(t)
+	intaketest.Write(t, course.Root, stale)
+	intaketest.Write(t, course.Root, map[string]string{
 		"grader/samples/class/lab0-toy/yu.txtar": "A student.\n\nbase: reference\nmutant: first\n",
 	})
 	for _, only := range []*regexp.Regexp{nil, regexp.MustCompile("second")} {

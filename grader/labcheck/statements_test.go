@@ -9,18 +9,18 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"distlabs/grader/internal/format"
 	"distlabs/grader/marks"
-	"distlabs/grader/say"
-	"distlabs/grader/trial"
-	"distlabs/grader/trial/trialtest"
+	"distlabs/grader/runner"
+	"distlabs/grader/runner/runnertest"
 )
 
 // addSwitches adds the package to the course that a program with switches imports.
-func addSwitches(t *testing.T, course *trial.Course) {
+func addSwitches(t *testing.T, course *runner.Course) {
 	const from, to = "../../labrpc/switches", "distlabs/labrpc/switches"
 	require.NoError(t, os.CopyFS(course.Path(to), os.DirFS(from)))
 	require.NoError(t, os.WriteFile(course.Path("distlabs/go.mod"), []byte("module distlabs\n\ngo 1.26\n"), 0o644))
-	mod := trialtest.ReadText(t, course.Path("go.mod")) +
+	mod := runnertest.ReadText(t, course.Path("go.mod")) +
 		"\nrequire distlabs v0.0.0\n\nreplace distlabs => ./distlabs\n"
 	require.NoError(t, os.WriteFile(course.Path("go.mod"), []byte(mod), 0o644))
 }
@@ -28,12 +28,12 @@ func addSwitches(t *testing.T, course *trial.Course) {
 // A statement that no test needs is found, unless a reason explains it. A check finds reasons for
 // statements that are gone.
 func TestStatements(t *testing.T) {
-	trialtest.Slow(t)
-	course := trialtest.CopyOfToy(t)
+	runnertest.Slow(t)
+	course := runnertest.CopyOfToy(t)
 	addSwitches(t, course)
 	lab := course.Labs[0].Plain()
 	counter := filepath.Join(course.Path(lab.Solution()), "counter.go")
-	text := strings.Replace(trialtest.ReadText(t, counter), "\tc.sum += n",
+	text := strings.Replace(runnertest.ReadText(t, counter), "\tc.sum += n",
 		"\tif n < 0 {\n\t\tn = 0\n\t}\n\tc.sum += n", 1)
 	require.NoError(t, os.WriteFile(counter, []byte(text), 0o644))
 	var mistakes string
@@ -56,7 +56,7 @@ func TestStatements(t *testing.T) {
 			Verbose:  true,
 			Scratch:  t.TempDir(),
 			Out:      &out,
-			Progress: say.Silent{},
+			Progress: format.Silent{},
 		}
 		unexplained, err := s.Run(t.Context())
 		require.NoError(t, err, out.String())

@@ -10,9 +10,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"distlabs/grader/labcheck/recipe"
 	"distlabs/grader/marks"
-	"distlabs/grader/recipe"
-	"distlabs/grader/trial"
+	"distlabs/grader/runner"
 	"distlabs/labrpc/source"
 )
 
@@ -30,13 +30,13 @@ type stage struct {
 
 // A stageReader derives a lab's stages from its reference.
 type stageReader struct {
-	course    *trial.Course
+	course    *runner.Course
 	lab       *marks.Lab
 	reference map[string][]byte
 	stubs     map[string][]byte // the stubs' bodies, by functionKey
 }
 
-func newStageReader(t *testing.T, course *trial.Course, lab *marks.Lab) stageReader {
+func newStageReader(t *testing.T, course *runner.Course, lab *marks.Lab) stageReader {
 	reference, err := course.Reference(lab)
 	require.NoError(t, err)
 	stubs := make(map[string][]byte)

@@ -17,19 +17,19 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"distlabs/grader/change"
+	"distlabs/grader/internal/format"
+	"distlabs/grader/labcheck/mutate"
 	"distlabs/grader/marks"
-	"distlabs/grader/say"
-	"distlabs/grader/trial"
-	"distlabs/labrpc/cmd/support/leaveout"
-	"distlabs/labrpc/cmd/support/why"
+	"distlabs/grader/runner"
 	"distlabs/labrpc/source"
+	"distlabs/labrpc/tool/leaveout"
+	"distlabs/labrpc/tool/why"
 )
 
 // A Survey makes one small mistake at a time in a correct solution, and runs the hidden suite until a test fails.
 // If none does, a test is missing, or the program is still correct.
 type Survey struct {
-	Course   *trial.Course
+	Course   *runner.Course
 	Lab      *marks.Lab
 	Files    map[string][]byte // the solution
 	Plan     marks.Plan        // the number of runs and their seeds
@@ -43,9 +43,9 @@ type Survey struct {
 	Verbose  bool              // also print the mistakes that a test finds
 	Scratch  string            // the absolute path of a temporary folder, which the caller removes
 	Out      io.Writer
-	Progress say.Progress
+	Progress format.Progress
 
-	slots trial.Slots // enforces Jobs
+	slots runner.Slots // enforces Jobs
 
 	mu     sync.Mutex     // protects the fields below, and the counts and the output of Run
 	kills  map[string]int // by test name: for how many programs it was the first test to fail
@@ -57,13 +57,13 @@ type mistake struct {
 	text      string
 	function  string
 	explained func(Reason) bool
-	suite     func(dir string) *trial.Suite // its runs leave their files in dir
+	suite     func(dir string) *runner.Suite // its runs leave their files in dir
 }
 
 // Run prints the mistakes that no test finds, and returns how many of them have no reason.
 func (s *Survey) Run(ctx context.Context) (unexplained int, err error) {
 	begin := time.Now()
-	s.slots = trial.NewSlots(s.Jobs)
+	s.slots = runner.NewSlots(s.Jobs)
 	s.kills = make(map[string]int)
 	kind := "statements and conditions"
 	mistakes := s.withoutStatements
@@ -138,12 +138,12 @@ func (s *Survey) Run(ctx context.Context) (unexplained int, err error) {
 		return 0, err
 	}
 	fmt.Fprintf(s.Out, "%s: %d %s; tests fail for %d, %d others have a reason, %d have none (%s)\n",
-		s.Lab.Dir, total, kind, found, explained, unexplained, say.Round(time.Since(begin)))
+		s.Lab.Dir, total, kind, found, explained, unexplained, format.Round(time.Since(begin)))
 	return unexplained, nil
 }
 
 // withoutStatements returns the program with all statements, and one without each of them.
-func (s *Survey) withoutStatements(ctx context.Context) (*trial.Suite, []mistake, error) {
+func (s *Survey) withoutStatements(ctx context.Context) (*runner.Suite, []mistake, error) {
 	program, files, err := withSwitches(s.Files)
 	if err != nil {
 		return nil, nil, err
@@ -158,7 +158,7 @@ func (s *Survey) withoutStatements(ctx context.Context) (*trial.Suite, []mistake
 			text:      st.String(),
 			function:  st.Function,
 			explained: func(r Reason) bool { return r.explains(st) },
-			suite: func(dir string) *trial.Suite {
+			suite: func(dir string) *runner.Suite {
 				return suite.With(leaveout.Variable, fmt.Sprint(st.Number), dir)
 			},
 		})
@@ -167,12 +167,12 @@ func (s *Survey) withoutStatements(ctx context.Context) (*trial.Suite, []mistake
 }
 
 // changed returns the solution, and one with each change that was drawn.
-func (s *Survey) changed(ctx context.Context) (*trial.Suite, []mistake, error) {
+func (s *Survey) changed(ctx context.Context) (*runner.Suite, []mistake, error) {
 	program, changes, err := changesOf(ctx, s.Course, s.Lab, s.Files)
 	if err != nil {
 		return nil, nil, err
 	}
-	changes = slices.DeleteFunc(changes, func(c change.Change) bool {
+	changes = slices.DeleteFunc(changes, func(c mutate.Change) bool {
 		return !s.Only.MatchString(c.String() + " " + c.Function)
 	})
 	changes = program.Draw(changes, s.Changes, s.Seed)
@@ -197,7 +197,7 @@ func (s *Survey) changed(ctx context.Context) (*trial.Suite, []mistake, error) {
 			text:      c.String(),
 			function:  c.Function,
 			explained: func(r Reason) bool { return r.explainsChange(c) },
-			suite: func(dir string) *trial.Suite {
+			suite: func(dir string) *runner.Suite {
 				return shared.Solution(name, dir)
 			},
 		})
@@ -206,7 +206,7 @@ func (s *Survey) changed(ctx context.Context) (*trial.Suite, []mistake, error) {
 }
 
 // written returns the solution, and each program in the folder s.Mistakes.
-func (s *Survey) written(ctx context.Context) (*trial.Suite, []mistake, error) {
+func (s *Survey) written(ctx context.Context) (*runner.Suite, []mistake, error) {
 	folders, err := os.ReadDir(s.Mistakes)
 	if err != nil {
 		return nil, nil, err
@@ -224,7 +224,7 @@ func (s *Survey) written(ctx context.Context) (*trial.Suite, []mistake, error) {
 		programs[f.Name()] = sub.Files
 	}
 	shared, names, err := s.share(ctx, programs)
-	if trouble := new(marks.Trouble); errors.As(err, &trouble) {
+	if trouble := new(marks.Rejection); errors.As(err, &trouble) {
 		// For example, one program adds a field to a struct for which the solution has a literal without keys.
 		shared, names, err = s.share(ctx, nil)
 	}
@@ -234,7 +234,7 @@ func (s *Survey) written(ctx context.Context) (*trial.Suite, []mistake, error) {
 	var all []mistake
 	for _, f := range folders {
 		name := f.Name()
-		with := func(dir string) *trial.Suite { return shared.Solution(name, dir) }
+		with := func(dir string) *runner.Suite { return shared.Solution(name, dir) }
 		if !slices.Contains(names, name) {
 			sub, err := s.Course.Complete(name, programs[name], s.Lab)
 			if err != nil {
@@ -244,7 +244,7 @@ func (s *Survey) written(ctx context.Context) (*trial.Suite, []mistake, error) {
 			if err != nil {
 				return nil, nil, err
 			}
-			with = func(string) *trial.Suite { return alone }
+			with = func(string) *runner.Suite { return alone }
 		}
 		all = append(all, mistake{
 			text:      name,
@@ -257,7 +257,7 @@ func (s *Survey) written(ctx context.Context) (*trial.Suite, []mistake, error) {
 }
 
 // share builds the solution together with all programs that can share its binary, and returns their names.
-func (s *Survey) share(ctx context.Context, programs map[string]map[string][]byte) (*trial.Suite, []string, error) {
+func (s *Survey) share(ctx context.Context, programs map[string]map[string][]byte) (*runner.Suite, []string, error) {
 	dir := filepath.Join(s.Scratch, "build")
 	shared, names, err := s.Course.BuildShared(s.Lab, s.Files, programs, s.Lab.Hidden(), dir)
 	if err == nil {
@@ -292,8 +292,8 @@ func withSwitches(solution map[string][]byte) (*why.Program, map[string][]byte, 
 }
 
 // buildSwitched builds the hidden suite, which includes the public tests, with the files of withSwitches.
-func buildSwitched(ctx context.Context, course *trial.Course, lab *marks.Lab,
-	files map[string][]byte, dir string) (*trial.Suite, error) {
+func buildSwitched(ctx context.Context, course *runner.Course, lab *marks.Lab,
+	files map[string][]byte, dir string) (*runner.Suite, error) {
 	sub, err := course.Complete("a solution with switches", files, lab)
 	if err != nil {
 		return nil, err
@@ -306,13 +306,13 @@ func buildSwitched(ctx context.Context, course *trial.Course, lab *marks.Lab,
 }
 
 // fails runs the suite on a program until a test fails, and returns the failure, or nil.
-func (s *Survey) fails(ctx context.Context, suite *trial.Suite) (failure *marks.Outcome, err error) {
+func (s *Survey) fails(ctx context.Context, suite *runner.Suite) (failure *marks.Outcome, err error) {
 	tests := s.ordered()
 	made := make(marks.Made)
 	for _, test := range tests {
 		made[test.Name] = make(map[int]marks.Outcome)
 	}
-	err = s.Course.RunAll(ctx, trial.Schedule{
+	err = s.Course.RunAll(ctx, runner.Schedule{
 		Slots:  s.slots,
 		Binary: suite.Binary,
 		Next: func() ([]marks.Run, error) {

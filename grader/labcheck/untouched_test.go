@@ -8,10 +8,10 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"distlabs/grader/internal/format"
 	"distlabs/grader/marks"
-	"distlabs/grader/say"
-	"distlabs/grader/trial"
-	"distlabs/grader/trial/trialtest"
+	"distlabs/grader/runner"
+	"distlabs/grader/runner/runnertest"
 )
 
 var untouchedRuns = flag.Int("untouched.runs", 2, "run each test of an untouched part with `N` seeds")
@@ -21,7 +21,7 @@ var untouchedRuns = flag.Int("untouched.runs", 2, "run each test of an untouched
 //
 // The subtests are named LAB/PART/PROGRAM.
 func TestCostlyUntouchedParts(t *testing.T) {
-	trialtest.Costly(t)
+	runnertest.Costly(t)
 	t.Parallel()
 	course := theCourse(t)
 	plan := marks.Plan{Runs: *untouchedRuns, Salt: "test", All: true}
@@ -29,11 +29,11 @@ func TestCostlyUntouchedParts(t *testing.T) {
 		t.Run(course.Labs[i].Dir, func(t *testing.T) {
 			check := checkOf(t, course, new(strings.Builder))
 			check.Lab = course.Labs[i].Plain()
-			check.slots = trial.NewSlots(check.Jobs)
+			check.slots = runner.NewSlots(check.Jobs)
 			shared := buildPrerequisites(t, check)
-			suites := make(map[string]*trial.Suite) // by variant, because a variant may lack several parts
-			suiteOf := func(t *testing.T, c Combination) *trial.Suite {
-				name := say.Slug(c.Name())
+			suites := make(map[string]*runner.Suite) // by variant, because a variant may lack several parts
+			suiteOf := func(t *testing.T, c Combination) *runner.Suite {
+				name := format.Slug(c.Name())
 				if suites[name] == nil {
 					suite, _, err := check.build(t.Context(), name, c.Files, check.Lab.Hidden(), plan)
 					require.NoError(t, err)
@@ -42,7 +42,7 @@ func TestCostlyUntouchedParts(t *testing.T) {
 				}
 				return suites[name]
 			}
-			testsFail := func(t *testing.T, suite *trial.Suite, tests []marks.Test) {
+			testsFail := func(t *testing.T, suite *runner.Suite, tests []marks.Test) {
 				results, err := check.runTests(t.Context(), suite, tests, plan, 1)
 				require.NoError(t, err)
 				allRunsFail(t, tests, results)
@@ -62,7 +62,7 @@ func TestCostlyUntouchedParts(t *testing.T) {
 }
 
 // buildPrerequisites returns a shared suite with a program for each part, which has only that part's prerequisites.
-func buildPrerequisites(t *testing.T, check *Check) *trial.Suite {
+func buildPrerequisites(t *testing.T, check *Check) *runner.Suite {
 	reader := newStageReader(t, check.Course, check.Lab)
 	programs := make(map[string]map[string][]byte)
 	for _, part := range check.Lab.Parts {
@@ -77,14 +77,14 @@ func buildPrerequisites(t *testing.T, check *Check) *trial.Suite {
 
 // writeOnlyDiagrams makes a suite's failing runs leave the same files as in a grading. Writing the other formats of their
 // traces would take a fifth of the time.
-func writeOnlyDiagrams(t *testing.T, suite *trial.Suite) {
+func writeOnlyDiagrams(t *testing.T, suite *runner.Suite) {
 	bin, err := suite.Binary(t.Context(), false)
 	require.NoError(t, err)
 	bin.Env = append(bin.Env, "DISTLABS_ONLY_DIAGRAM=1")
 }
 
 // prerequisitesOf returns the reference with only the parts that a part and its tests build on.
-func prerequisitesOf(t *testing.T, course *trial.Course, lab *marks.Lab, part marks.Part) map[string][]byte {
+func prerequisitesOf(t *testing.T, course *runner.Course, lab *marks.Lab, part marks.Part) map[string][]byte {
 	on := slices.Clone(part.On)
 	for _, test := range part.Tests {
 		on = append(on, test.On)
@@ -98,7 +98,7 @@ func prerequisitesOf(t *testing.T, course *trial.Course, lab *marks.Lab, part ma
 }
 
 // variantsWithout returns the variants that are whole programs and don't implement a part.
-func variantsWithout(t *testing.T, course *trial.Course, lab *marks.Lab, part marks.Part) (without []Combination) {
+func variantsWithout(t *testing.T, course *runner.Course, lab *marks.Lab, part marks.Part) (without []Combination) {
 	variety, err := readVariants(course, lab)
 	require.NoError(t, err)
 	for _, variant := range variety.all {
@@ -119,7 +119,7 @@ func allRunsFail(t *testing.T, tests []marks.Test, results marks.Results) {
 		switch i := slices.IndexFunc(outcomes, func(o marks.Outcome) bool { return o.Verdict != marks.Fail }); {
 		case i < 0:
 			if testing.Verbose() {
-				t.Logf("%s (%s)", outcomes[0].Line(), say.Round(outcomes[0].Real))
+				t.Logf("%s (%s)", outcomes[0].Line(), format.Round(outcomes[0].Real))
 			}
 		case outcomes[i].Verdict == marks.Pass:
 			t.Errorf("%s passes with seed %d; add a step that needs its part", test.Name, outcomes[i].Seed)

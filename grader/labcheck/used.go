@@ -4,15 +4,15 @@ import (
 	"slices"
 	"strings"
 
+	"distlabs/grader/labcheck/recipe"
 	"distlabs/grader/marks"
-	"distlabs/grader/recipe"
-	"distlabs/grader/trial"
+	"distlabs/grader/runner"
 )
 
 // A course may drop tests and leave out parts. The reference, the variants and the mutants still refer to them.
 
 // wholeLab returns a lab as labs.go defines it, without the course's settings.
-func wholeLab(c *trial.Course, lab *marks.Lab) *marks.Lab {
+func wholeLab(c *runner.Course, lab *marks.Lab) *marks.Lab {
 	if whole, err := marks.FindLab(c.Labs, lab.Dir); err == nil && c.Settings.Lab(lab.Dir) != nil {
 		return whole
 	}

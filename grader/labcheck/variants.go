@@ -15,9 +15,9 @@ import (
 	"golang.org/x/sync/errgroup"
 	"golang.org/x/tools/imports"
 
+	"distlabs/grader/labcheck/recipe"
 	"distlabs/grader/marks"
-	"distlabs/grader/recipe"
-	"distlabs/grader/trial"
+	"distlabs/grader/runner"
 )
 
 // A Variant is a correct solution that differs from the reference, as another student would
@@ -61,7 +61,7 @@ type Variety struct {
 }
 
 // readVariants reads the variants of a lab. A lab without any is not an error.
-func readVariants(c *trial.Course, lab *marks.Lab) (*Variety, error) {
+func readVariants(c *runner.Course, lab *marks.Lab) (*Variety, error) {
 	reference, err := c.Reference(lab)
 	if err != nil {
 		return nil, err
@@ -104,7 +104,7 @@ func readVariants(c *trial.Course, lab *marks.Lab) (*Variety, error) {
 }
 
 // addOn adds the files of the variant that a recipe names in its line "on:".
-func addOn(c *trial.Course, lab *marks.Lab, r *recipe.Recipe) error {
+func addOn(c *runner.Course, lab *marks.Lab, r *recipe.Recipe) error {
 	name := r.Head["on"]
 	for _, owner := range c.LabsOf(lab)[1:] {
 		if name == "" {

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"distlabs/grader/say"
+	"distlabs/grader/internal/format"
 )
 
 // A ByHand records a person's decision about the points of a test, and the result that it replaced.
@@ -25,12 +25,12 @@ type ByHand struct {
 func (b *ByHand) Says(points, most int) string {
 	if b.LeftOut > 0 && b.KeepsMax {
 		return "decided by hand: the test does not count, and the other tests share the points of its part: " +
-			say.Plain(b.Reason)
+			format.Plain(b.Reason)
 	}
 	if b.LeftOut > 0 {
-		return "decided by hand: the test does not count, and is not part of the maximum: " + say.Plain(b.Reason)
+		return "decided by hand: the test does not count, and is not part of the maximum: " + format.Plain(b.Reason)
 	}
-	return fmt.Sprintf("decided by hand: %d of %d points instead of %d: %s", points, most, b.Was, say.Plain(b.Reason))
+	return fmt.Sprintf("decided by hand: %d of %d points instead of %d: %s", points, most, b.Was, format.Plain(b.Reason))
 }
 
 // LeftOut reports whether a person decided that the test does not count.
@@ -74,10 +74,10 @@ type Corrected struct {
 
 // Says describes the correction without the name of the person.
 func (c *Corrected) Says() string {
-	reason := strings.TrimRight(say.Plain(c.Reason), ".")
+	reason := strings.TrimRight(format.Plain(c.Reason), ".")
 	s := fmt.Sprintf("Graded with a corrected copy of %s: %s.", strings.Join(c.Files, ", "), reason)
 	if c.Points > 0 {
-		s += fmt.Sprintf(" The correction costs %d %s.", c.Points, say.Plural(c.Points, "point"))
+		s += fmt.Sprintf(" The correction costs %d %s.", c.Points, format.Plural(c.Points, "point"))
 	}
 	return s
 }

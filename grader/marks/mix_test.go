@@ -99,7 +99,7 @@ func TestRows(t *testing.T) {
 		var got []string
 		for _, r := range row {
 			got = append(got, fmt.Sprint(strings.TrimPrefix(r.Test.Name, "Test"), r.Number))
-			require.Equal(t, plan.Shot(lab, r.Test, r.Number), r.Shot)
+			require.Equal(t, plan.Config(lab, r.Test, r.Number), r.RunConfig)
 			require.Equal(t, row[0].Race, r.Race, tc.name)
 		}
 		require.Equal(t, tc.want, strings.Join(got, " "), tc.name)

@@ -2,18 +2,18 @@ package marks
 
 import "slices"
 
-// A Ground selects the implementation that a submission runs on if its lab builds on other labs. For example, the
+// A Base selects the implementation that a submission runs on if its lab builds on other labs. For example, the
 // key-value service runs on the student's own Raft or on the reference Raft.
-type Ground string
+type Base string
 
 const (
-	Own       Ground = "own"       // the student's own Raft
-	Reference Ground = "reference" // the reference Raft
-	Better    Ground = "better"    // only as a setting: the result with more points counts, or Own if they are equal
+	Own       Base = "own"       // the student's own Raft
+	Reference Base = "reference" // the reference Raft
+	Better    Base = "better"    // only as a setting: the result with more points counts, or Own if they are equal
 )
 
 // Says returns sentences that explain which of the two results counts.
-func (g Ground) Says() string {
+func (g Base) Says() string {
 	switch g {
 	case Reference:
 		return "The second score counts."
@@ -25,7 +25,7 @@ func (g Ground) Says() string {
 
 // NeedsReference reports whether a submission must also run on the reference Raft, given its result on the student's
 // own Raft. If g is Own, missing bonus points do not require a second run, because most students skip the bonus parts.
-func (g Ground) NeedsReference(own *Grade) bool {
+func (g Base) NeedsReference(own *Grade) bool {
 	switch {
 	case g == Reference:
 		return true
@@ -35,10 +35,10 @@ func (g Ground) NeedsReference(own *Grade) bool {
 	return !own.Complete()
 }
 
-// Together returns the result that counts, and stores the other result in its field Other. If the same [Trouble]
+// Together returns the result that counts, and stores the other result in its field Other. If the same [Rejection]
 // prevented both from running, it returns own unchanged.
-func Together(counts Ground, own, ours *Grade) *Grade {
-	if own.Trouble != nil && ours.Trouble != nil && slices.Equal(own.Trouble.Lines, ours.Trouble.Lines) {
+func Together(counts Base, own, ours *Grade) *Grade {
+	if own.Rejection != nil && ours.Rejection != nil && slices.Equal(own.Rejection.Lines, ours.Rejection.Lines) {
 		return own
 	}
 	if counts == Reference || counts == Better && ours.Points > own.Points {

@@ -27,8 +27,8 @@ func (p Plan) RunsOf(test Test) int {
 	return max(reduced, min(p.Runs, 2))
 }
 
-// A Shot holds the settings of one run.
-type Shot struct {
+// A RunConfig holds the settings of one run.
+type RunConfig struct {
 	Seed       uint64
 	Race       bool // under the race detector
 	Processors int
@@ -36,13 +36,13 @@ type Shot struct {
 }
 
 // Plain returns the settings of the plain run with the same seed.
-func (s Shot) Plain() Shot { return Shot{Seed: s.Seed, Processors: 1} }
+func (s RunConfig) Plain() RunConfig { return RunConfig{Seed: s.Seed, Processors: 1} }
 
-// Shot returns the settings of a run of a test. Runs are numbered from 0. If the run uses the race detector, its seed
+// Config returns the settings of a run of a test. Runs are numbered from 0. If the run uses the race detector, its seed
 // is also run plainly; see [Outcome.Paired].
-func (p Plan) Shot(lab *Lab, test Test, run int) Shot {
+func (p Plan) Config(lab *Lab, test Test, run int) RunConfig {
 	runs := p.RunsOf(test)
-	shot := Shot{Seed: seedOf(p.Salt, lab.Dir, test.Name, run), Processors: 1}
+	shot := RunConfig{Seed: seedOf(p.Salt, lab.Dir, test.Name, run), Processors: 1}
 	if lab.Mix.isRace(test, run, runs) {
 		shot.Race = true
 		shot.Processors = 2
@@ -63,7 +63,7 @@ func seedOf(salt, lab, test string, run int) uint64 {
 type Run struct {
 	Test   Test
 	Number int // from 0
-	Shot
+	RunConfig
 	Alone bool      // the run needs a process of its own
 	Lost  []Failure // earlier failures that cannot change the points by recurring; see [Run.HasLostBy]
 }
@@ -190,7 +190,7 @@ func (p Plan) Row(lab *Lab, tests []Test, first, end int, made Made) (runs []Run
 			if !slices.Contains(due[test.Name], number) {
 				continue
 			}
-			r := Run{Test: test, Number: number, Shot: p.Shot(lab, test, number), Lost: lost[test.Name]}
+			r := Run{Test: test, Number: number, RunConfig: p.Config(lab, test, number), Lost: lost[test.Name]}
 			if r.Race && r.Lost == nil {
 				r.Lost = races(test, made[test.Name])
 			}

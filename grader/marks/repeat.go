@@ -3,22 +3,21 @@ package marks
 import (
 	"fmt"
 
-	"distlabs/grader/internal/shell"
-	"distlabs/grader/say"
+	"distlabs/grader/internal/format"
 )
 
 // A Repeat is the command that repeats one run of a test.
 type Repeat struct {
 	Lab, Test string
-	Shot
-	On                Ground
+	RunConfig
+	On                Base
 	Student, Revision string // if the path is an export or a repository
 	Path              string // of the submission; "" for the reference
 }
 
 // String returns the command as it is typed.
 func (r Repeat) String() string {
-	s := fmt.Sprintf("%s replay -lab %s -test %s -seed %d", say.Grader(), r.Lab, r.Test, r.Seed)
+	s := fmt.Sprintf("%s replay -lab %s -test %s -seed %d", format.Grader(), r.Lab, r.Test, r.Seed)
 	if r.Race {
 		s += " -race"
 	}
@@ -32,20 +31,20 @@ func (r Repeat) String() string {
 		s += " -on reference"
 	}
 	if r.Student != "" {
-		s += " " + shell.Flag("-student", r.Student)
+		s += " " + format.ShellFlag("-student", r.Student)
 	}
 	if r.Revision != "" {
-		s += " -revision " + say.Quote(r.Revision)
+		s += " -revision " + format.Quote(r.Revision)
 	}
 	if r.Path != "" {
-		s += " " + shell.Path(r.Path)
+		s += " " + format.ShellPath(r.Path)
 	}
 	return s
 }
 
 // Repeat returns the command that repeats a run of a graded submission.
-func (g *Grade) Repeat(test string, shot Shot, on Ground) Repeat {
-	r := Repeat{Lab: g.Lab, Test: test, Shot: shot, On: on, Revision: g.Commit, Path: g.HandIn}
+func (g *Grade) Repeat(test string, shot RunConfig, on Base) Repeat {
+	r := Repeat{Lab: g.Lab, Test: test, RunConfig: shot, On: on, Revision: g.Commit, Path: g.HandIn}
 	if g.Exported {
 		r.Student = g.Student
 	}
@@ -56,7 +55,7 @@ func (g *Grade) Repeat(test string, shot Shot, on Ground) Repeat {
 func (g *Grade) AddCommands() {
 	for ; g != nil; g = g.Other {
 		for t, e := range g.AllEvidence() {
-			e.Again = g.Repeat(t.Test, e.Shot(), g.Ground).String()
+			e.Again = g.Repeat(t.Test, e.Config(), g.Base).String()
 		}
 	}
 }

@@ -86,7 +86,7 @@ type Failure = simtest.Failure
 // An Outcome is the result of one run of one test.
 type Outcome struct {
 	Test string
-	Shot
+	RunConfig
 	Verdict  Verdict
 	Failures []Failure // the earliest first; at least one if the run did not pass
 	Notes    []Note
@@ -107,12 +107,12 @@ type Outcome struct {
 	Counts map[string]int64 `json:"-"` // see simtest.World.Count
 }
 
-// ShotOf returns the settings of the run that had one of the Failures.
-func (o *Outcome) ShotOf(f Failure) Shot {
+// ConfigOf returns the settings of the run that had one of the Failures.
+func (o *Outcome) ConfigOf(f Failure) RunConfig {
 	if o.Paired && f.Cause != CauseRace {
-		return o.Shot.Plain()
+		return o.RunConfig.Plain()
 	}
-	return o.Shot
+	return o.RunConfig
 }
 
 // Line returns a one-line summary of the run and its first failure.
@@ -167,28 +167,28 @@ func (o *Outcome) Fail(f Failure) {
 	o.Failures = append(o.Failures, f)
 }
 
-// A Trouble is the reason why a submission is not run at all. Unless its kind is [ForStaff], all tests fail.
-type Trouble struct {
-	Cause Cause       `json:"cause"`
-	Kind  TroubleKind `json:"kind,omitempty"` // only with CauseIngest; all other troubles are the student's mistakes
-	Text  string      `json:"text"`
-	Lines []string    `json:"lines,omitempty"` // the errors, each with its file and line
+// A Rejection is the reason why a submission is not run at all. Unless its kind is [ForStaff], all tests fail.
+type Rejection struct {
+	Cause Cause         `json:"cause"`
+	Kind  RejectionKind `json:"kind,omitempty"` // only with CauseIngest; all other troubles are the student's mistakes
+	Text  string        `json:"text"`
+	Lines []string      `json:"lines,omitempty"` // the errors, each with its file and line
 }
 
-// A TroubleKind distinguishes the reasons why no files of a student could be read.
-type TroubleKind string
+// A RejectionKind distinguishes the reasons why no files of a student could be read.
+type RejectionKind string
 
 const (
-	Mistake      TroubleKind = "mistake"       // the student is known to have caused it
-	ForStaff     TroubleKind = "staff"         // the cause may be the staff's copy or computer; the points are withheld
-	NoSubmission TroubleKind = "no submission" // no submission of the student was found
+	Mistake      RejectionKind = "mistake"       // the student is known to have caused it
+	ForStaff     RejectionKind = "staff"         // the cause may be the staff's copy or computer; the points are withheld
+	NoSubmission RejectionKind = "no submission" // no submission of the student was found
 )
 
 // IsKind reports whether the trouble is of a kind. t may be nil.
-func (t *Trouble) IsKind(kind TroubleKind) bool { return t != nil && t.Kind == kind }
+func (t *Rejection) IsKind(kind RejectionKind) bool { return t != nil && t.Kind == kind }
 
 // Error returns the text without the lines.
-func (t *Trouble) Error() string { return t.Text }
+func (t *Rejection) Error() string { return t.Text }
 
 // A Note reports something that the student should know, and that costs no points.
 type Note = simtest.Note

@@ -8,8 +8,8 @@ import (
 	"slices"
 	"strings"
 
+	"distlabs/grader/internal/format"
 	"distlabs/grader/internal/sheet"
-	"distlabs/grader/say"
 )
 
 // WithHandIns returns the contents of the list at path with submissions filled into the column hand_in, which
@@ -29,7 +29,7 @@ func WithHandIns(path string, handIns map[int]string) ([]byte, error) {
 	var rows [][]string
 	for _, r := range slices.Concat(t.titles, []record{t.heads}, t.rows) {
 		for i, cell := range r.cells {
-			if say.IsFormula(cell) && !sheet.IsNone(cell) && !textAsFormula.MatchString(cell) {
+			if format.IsFormula(cell) && !sheet.IsNone(cell) && !textAsFormula.MatchString(cell) {
 				r.cells[i] = cellFor(r.cell(i))
 			}
 		}
@@ -53,7 +53,7 @@ var textAsFormula = regexp.MustCompile(`^="[^"]*"$`)
 
 // cellFor returns a cell that a spreadsheet takes for text, and that [record.cell] reads back as the same text.
 func cellFor(text string) string {
-	if r := (record{cells: []string{say.Cell(text)}}); r.cell(0) == strings.ToValidUTF8(text, "\uFFFD") {
+	if r := (record{cells: []string{format.Cell(text)}}); r.cell(0) == strings.ToValidUTF8(text, "\uFFFD") {
 		return r.cells[0]
 	}
 	return "'" + text + "'"

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"distlabs/grader/internal/sheet"
+	"distlabs/grader/internal/calendar"
 )
 
 // Moodle writes times in the language of the teacher:
@@ -75,5 +75,5 @@ func timeOf(part func(name string) string, zone *time.Location) time.Time {
 	if at.Day() != number("day") {
 		return time.Time{}
 	}
-	return sheet.Clamp(at)
+	return calendar.Clamp(at)
 }

@@ -6,8 +6,6 @@ import (
 	"strings"
 	"unicode"
 
-	"distlabs/grader/internal/accent"
-
 	"golang.org/x/text/cases"
 	"golang.org/x/text/unicode/norm"
 )
@@ -114,7 +112,7 @@ func same(a, b []rune, inA, inB bool) bool {
 
 // samePlain is like same, if b begins with a plain form of the first letter of a.
 func samePlain(a, b []rune, inA, inB bool) bool {
-	return slices.ContainsFunc(accent.Plain(a[0]), func(text string) bool {
+	return slices.ContainsFunc(unaccented(a[0]), func(text string) bool {
 		rest, found := strings.CutPrefix(string(b), text)
 		return found && same(a[1:], []rune(rest), inA, inB)
 	})
@@ -125,7 +123,7 @@ func samePlain(a, b []rune, inA, inB bool) bool {
 func (s spelling) key() string {
 	var all []rune
 	for _, r := range together(s.text) {
-		if texts := accent.Plain(r); texts != nil {
+		if texts := unaccented(r); texts != nil {
 			all = append(all, []rune(texts[0])...)
 		} else {
 			all = append(all, r)

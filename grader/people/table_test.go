@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"distlabs/grader/internal/fileop"
+	"distlabs/grader/internal/disk"
 )
 
 func mustRead(t *testing.T, text string) *List {
@@ -21,7 +21,7 @@ func TestUnusedPartsOfASheet(t *testing.T) {
 	const plain = "student,deadline,approved\nada,2 days,TRUE\nben,1 day,FALSE\n"
 	want, _ := mustRead(t, plain).Sheet()
 	for _, text := range []string{
-		plain + strings.Repeat(",,FALSE\n", fileop.MaxRows+1),
+		plain + strings.Repeat(",,FALSE\n", disk.MaxRows+1),
 		strings.ReplaceAll(plain, "\n", strings.Repeat(",", 16_384)+"\n"),
 	} {
 		l := mustRead(t, text)
@@ -37,8 +37,8 @@ func TestUnusedPartsOfASheet(t *testing.T) {
 
 func TestListsBeyondTheLimits(t *testing.T) {
 	for _, start := range []string{"student,deadline\n", ""} {
-		_, err := Read(write(t, start+strings.Repeat("1,2\n", fileop.MaxRows+1)))
-		require.ErrorIs(t, err, fileop.ErrTooManyRows)
+		_, err := Read(write(t, start+strings.Repeat("1,2\n", disk.MaxRows+1)))
+		require.ErrorIs(t, err, disk.ErrTooManyRows)
 	}
 	_, err := Read(write(t, "student,deadline\nada"+strings.Repeat(",", maxColumns)+"x\n"))
 	require.ErrorContains(t, err, "column 2001")

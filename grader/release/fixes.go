@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"distlabs/grader/say"
+	"distlabs/grader/internal/format"
 )
 
 // fixes are the changes that somebody has committed on a branch of [Course.Solutions]. Merging or cherry-picking them
@@ -102,7 +102,7 @@ func (g *Repository) differences(ctx context.Context, kinds, from, to string) ([
 // command returns a shell command that commits the fixes on main, and nothing else that may be staged there. It uses
 // patches so that later changes on main are kept, and diff-tree because personal settings can't alter its output.
 func (f *fixes) command() string {
-	steps := []string{"git switch " + say.Quote(f.main)}
+	steps := []string{"git switch " + format.Quote(f.main)}
 	if len(f.reference) > 0 {
 		steps = append(steps, fmt.Sprintf("git diff-tree -p %.12s:solutions %.12s --%s | git apply -3 --directory=solutions",
 			f.origin, f.tip, arguments("", f.reference)))
@@ -114,15 +114,15 @@ func (f *fixes) command() string {
 	// The branch is renamed first, because there is nothing to commit if main already has the same fixes.
 	kept := fmt.Sprintf("%s-%.7s", f.branch, f.tip)
 	steps = append(steps,
-		"git branch -m "+say.Quote(f.branch)+" "+say.Quote(kept),
-		"git commit -m "+say.Quote("Take the fixes from "+kept)+" --"+arguments("solutions/", f.reference)+arguments("", f.others))
+		"git branch -m "+format.Quote(f.branch)+" "+format.Quote(kept),
+		"git commit -m "+format.Quote("Take the fixes from "+kept)+" --"+arguments("solutions/", f.reference)+arguments("", f.others))
 	return strings.Join(steps, " && ")
 }
 
 // arguments quotes paths for the shell, each after a space.
 func arguments(folder string, names []string) (words string) {
 	for _, name := range names {
-		words += " " + say.Quote(folder+name)
+		words += " " + format.Quote(folder+name)
 	}
 	return words
 }

@@ -12,8 +12,7 @@ import (
 	"regexp"
 	"strings"
 
-	"distlabs/grader/disk"
-	"distlabs/grader/internal/fileop"
+	"distlabs/grader/internal/disk"
 )
 
 const (
@@ -38,7 +37,7 @@ func (t Tree) WriteFolder(dir string, out io.Writer) error {
 	if err := errors.Join(disk.WriteAll(dir, t), disk.WriteAll(dir, Tree{sumsFile: sums})); err != nil {
 		return err
 	}
-	return fileop.RemoveAll(filepath.Join(dir, unfinishedMarker))
+	return disk.RemoveAll(filepath.Join(dir, unfinishedMarker))
 }
 
 // RemoveFolder removes a release's folder and its archive. It keeps edits as [Tree.WriteFolder] does.
@@ -46,7 +45,7 @@ func RemoveFolder(dir string, out io.Writer) error {
 	if err := Tree(nil).emptyFolder(dir, out); err != nil {
 		return err
 	}
-	return errors.Join(fileop.RemoveAll(ArchiveOf(dir)), fileop.RemoveAll(dir))
+	return errors.Join(disk.RemoveAll(ArchiveOf(dir)), disk.RemoveAll(dir))
 }
 
 // ArchiveOf returns the path of the archive next to a release's folder.
@@ -77,14 +76,14 @@ func (t Tree) emptyFolder(dir string, out io.Writer) error {
 			return err
 		}
 	}
-	if err := fileop.Create(marker, 0o644, fileop.Text(nil)); err != nil {
+	if err := disk.CreateMode(marker, 0o644, disk.Text(nil)); err != nil {
 		return err
 	}
 	entries, err := os.ReadDir(dir)
-	err = errors.Join(err, fileop.Sync(marker, dir))
+	err = errors.Join(err, disk.Sync(marker, dir))
 	for _, e := range entries {
 		if err == nil && e.Name() != unfinishedMarker {
-			err = fileop.RemoveAll(filepath.Join(dir, e.Name()))
+			err = disk.RemoveAll(filepath.Join(dir, e.Name()))
 		}
 	}
 	return err

@@ -8,7 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"distlabs/grader/disk"
+	"distlabs/grader/internal/disk"
 )
 
 // pushes reports whether git push succeeds with these arguments.

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"distlabs/grader/internal/handout"
-	"distlabs/grader/internal/site"
+	"distlabs/grader/release/site"
+	"distlabs/grader/report/handout"
 )
 
 // A lesson is a row in the README's table of lessons.

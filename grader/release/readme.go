@@ -11,11 +11,11 @@ import (
 	"strings"
 	"text/template"
 
-	"distlabs/grader/internal/goadvice"
-	"distlabs/grader/internal/settings"
+	"distlabs/grader/internal/format"
 	"distlabs/grader/marks"
-	"distlabs/grader/say"
+	"distlabs/grader/marks/settings"
 	"distlabs/labrpc/course"
+	"distlabs/labrpc/tool/goversion"
 )
 
 //go:embed README.md.tmpl
@@ -157,7 +157,7 @@ func (r *Release) readme() (err error) {
 }
 
 func (r *Release) readmeText(onSite bool) ([]byte, error) {
-	data := readmeData{Version: r.Version, Go: goadvice.Version(), Late: r.lateRules(), OnSite: onSite}
+	data := readmeData{Version: r.Version, Go: goversion.Newest(), Late: r.lateRules(), OnSite: onSite}
 	data.Name, data.Contact = r.course.nameAndContact()
 	data.First, data.Part = r.start()
 	data.Schedule = r.course.Settings.Schedule(r.labs...)
@@ -239,10 +239,10 @@ func lateRule(l marks.Late) string {
 	}
 	rule += ". Part of a day counts as a day. The cost is rounded down."
 	if l.Grace > 0 {
-		rule += fmt.Sprintf(" A delay of up to %s is free.", say.Length(l.Grace))
+		rule += fmt.Sprintf(" A delay of up to %s is free.", format.Length(l.Grace))
 	}
 	if l.Until > 0 {
-		rule += fmt.Sprintf(" Submissions close %s after the deadline, and later work earns no points.", say.Length(l.Until))
+		rule += fmt.Sprintf(" Submissions close %s after the deadline, and later work earns no points.", format.Length(l.Until))
 	}
 	return rule
 }

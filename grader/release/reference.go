@@ -9,7 +9,7 @@ import (
 	"path/filepath"
 	"strings"
 
-	"distlabs/grader/disk"
+	"distlabs/grader/internal/disk"
 )
 
 // testReference runs the tests of each lab on the reference solution, with the students' command. The solution and

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"distlabs/grader/internal/settings"
+	"distlabs/grader/marks/settings"
 )
 
 // selectLabs sets the release's labs, tested parts and solutions. It adds what the options request to what students

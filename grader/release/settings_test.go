@@ -7,8 +7,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"distlabs/grader/internal/settings"
 	"distlabs/grader/marks"
+	"distlabs/grader/marks/settings"
 )
 
 // toyWith returns the toy course with a table of points in the handout of lab 1, and with the settings in a text. Part

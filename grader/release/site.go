@@ -4,7 +4,7 @@ import (
 	"maps"
 	"strings"
 
-	"distlabs/grader/internal/site"
+	"distlabs/grader/release/site"
 )
 
 // siteFolder is the folder of a release that holds the web site.

@@ -9,8 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"distlabs/grader/disk"
-	"distlabs/grader/internal/fileop"
+	"distlabs/grader/internal/disk"
 )
 
 func TestAnInterruptedReleaseIsReplaced(t *testing.T) {
@@ -19,7 +18,7 @@ func TestAnInterruptedReleaseIsReplaced(t *testing.T) {
 	require.NoError(t, tree.WriteFolder(dir, io.Discard))
 	for stopAt, finished := 0, false; !finished; stopAt++ {
 		operations := 0
-		stop := fileop.Intercept(dir, func(fileop.Op) error {
+		stop := disk.Intercept(dir, func(disk.Op) error {
 			if operations++; operations > stopAt {
 				return syscall.ENOSPC
 			}

@@ -12,9 +12,8 @@ import (
 	"slices"
 	"strings"
 
-	"distlabs/grader/internal/goadvice"
-	"distlabs/labrpc/cmd/support/computer"
-	"distlabs/labrpc/cmd/support/goversion"
+	"distlabs/labrpc/tool/computer"
+	"distlabs/labrpc/tool/goversion"
 )
 
 // goTestChecks are the checks of go vet whose findings keep a student's plain go test from running any test.
@@ -32,7 +31,7 @@ func vet(ctx context.Context, dir string, out io.Writer) error {
 		return ctx.Err()
 	}
 	if err != nil {
-		fmt.Fprintln(out, "warning:", goadvice.Explain(err))
+		fmt.Fprintln(out, "warning:", goversion.ExplainToStaff(err))
 	}
 	if len(findings) == 0 {
 		return nil
@@ -51,7 +50,7 @@ func vet(ctx context.Context, dir string, out io.Writer) error {
 	if goversion.Untested() == "" {
 		return refusal
 	}
-	fmt.Fprintln(out, "warning:", goadvice.Explain(refusal))
+	fmt.Fprintln(out, "warning:", goversion.ExplainToStaff(refusal))
 	return nil
 }
 

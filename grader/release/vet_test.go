@@ -10,8 +10,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"distlabs/grader/disk"
-	"distlabs/grader/internal/goadvice"
+	"distlabs/grader/internal/disk"
+	"distlabs/labrpc/tool/goversion"
 )
 
 // Only a finding that stops go test in a tested version of Go stops a release.
@@ -31,7 +31,7 @@ func TestVetStopsOnlyForGoTest(t *testing.T) {
 		alwaysTrue  = "package a\n\nfunc F() bool { return F != nil }\n"
 		wrongType   = "package a\n\nvar A int = true\n"
 	)
-	tested := goadvice.Version()
+	tested := goversion.Newest()
 	for _, c := range []struct {
 		code, version, says string
 		stops, advises      bool
@@ -53,9 +53,9 @@ func TestVetStopsOnlyForGoTest(t *testing.T) {
 		}
 		require.Contains(t, out.String(), c.says)
 		require.Equal(t, c.says == "", out.Len() == 0, out.String())
-		require.Equal(t, c.advises, strings.Contains(out.String(), goadvice.Command()), out.String())
+		require.Equal(t, c.advises, strings.Contains(out.String(), goversion.PinCommand()), out.String())
 	}
 
 	t.Setenv("VERSION", "go1.99.0")
-	require.ErrorContains(t, goCommand(t.Context(), t.TempDir(), "build"), goadvice.Command())
+	require.ErrorContains(t, goCommand(t.Context(), t.TempDir(), "build"), goversion.PinCommand())
 }

@@ -7,8 +7,8 @@ import (
 	"path/filepath"
 	"slices"
 
+	"distlabs/grader/internal/format"
 	"distlabs/grader/marks"
-	"distlabs/grader/say"
 )
 
 // A lectureRun is a failed run of a student that an instructor can show.
@@ -64,7 +64,7 @@ func showsOtherRule(file, rule string) bool {
 
 // lectureRunOf returns the run in one of a failure's files, or nil unless this is the short run or the whole run.
 func (r *Report) lectureRunOf(g *marks.Grade, test string, e marks.Evidence, file string) *lectureRun {
-	run := &lectureRun{Text: say.Plain(e.Rule) + " in " + test + ".", Short: isShort(file)}
+	run := &lectureRun{Text: format.Plain(e.Rule) + " in " + test + ".", Short: isShort(file)}
 	address := url.URL{Path: path.Join("staff", g.Slug, file), RawQuery: "lecture"}
 	run.file = filepath.Join(r.Out, filepath.FromSlash(address.Path))
 	info, err := os.Stat(run.file)

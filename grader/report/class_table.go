@@ -7,10 +7,11 @@ import (
 	"strconv"
 	"strings"
 
-	"distlabs/grader/decision"
-	"distlabs/grader/disk"
+	"distlabs/grader/internal/disk"
+	"distlabs/grader/internal/format"
 	"distlabs/grader/marks"
-	"distlabs/grader/say"
+	"distlabs/grader/review"
+	"distlabs/grader/review/record"
 )
 
 // A studentTable holds a row for each student. The class page shows it, and the scripts get it as JSON, to search, sort
@@ -93,7 +94,7 @@ var statuses = []status{
 	{name: "not-written", label: "did not attempt a part", has: skippedRequiredPart},
 	{name: "withheld", label: "points withheld", has: func(g *marks.Grade) bool { return g.Withheld > 0 }},
 	{name: statusNotFinal, label: "held"},
-	{name: "late", label: "late", has: isLate},
+	{name: "late", label: "late", has: marks.IsLate},
 	{name: "corrected", label: "corrected", has: func(g *marks.Grade) bool { return g.Corrected != nil }},
 	{name: statusByHand, label: "decided by hand", has: func(g *marks.Grade) bool { return g.DecidedByHand() > 0 }},
 	{name: statusUnclear, label: "ambiguous submission"},
@@ -101,27 +102,25 @@ var statuses = []status{
 }
 
 func hasFullScore(g *marks.Grade) bool {
-	points, most, _ := scoreParts(g)
+	points, most, _ := marks.ScoreParts(g)
 	return points >= most
 }
-
-func isLate(g *marks.Grade) bool { return g.Lateness != nil && g.Lateness.Late }
 
 func newStudentTable(v *ClassView) *studentTable {
 	t := &studentTable{Columns: columnsOf(v.Report.Lab), Choices: choicesOf(v), Rows: []*studentRow{}}
 	for _, g := range v.Grades {
 		row := t.rowOf(v.Report.Lab, g)
-		if g.Provisional && v.Report.hasStudent(g) { // otherwise the held grade has its own row
+		if g.Provisional && v.Report.HasStudent(g) { // otherwise the held grade has its own row
 			t.choose(row, byStatus, statusNotFinal)
 		}
 		t.Rows = append(t.Rows, row)
 	}
-	for _, g := range v.Report.results {
-		if !decision.Submitted(g) {
+	for _, g := range v.Report.Results {
+		if !record.Submitted(g) {
 			t.Rows = append(t.Rows, t.rowWithout(g))
 		}
 	}
-	slices.SortStableFunc(t.Rows, func(a, b *studentRow) int { return compareNames(a.Name, b.Name) })
+	slices.SortStableFunc(t.Rows, func(a, b *studentRow) int { return review.CompareNames(a.Name, b.Name) })
 
 	// The first and the last column contain text. Their keys are ranks.
 	var findings []string
@@ -184,7 +183,7 @@ func choicesOf(v *ClassView) map[string][]choice {
 // rowOf returns the row of a submission, without the keys of the first and the last column.
 func (t *studentTable) rowOf(lab *marks.Lab, g *marks.Grade) *studentRow {
 	row := &studentRow{
-		Name:     say.Plain(decision.NameOf(g)),
+		Name:     format.Plain(record.NameOf(g)),
 		Slug:     g.Slug,
 		Words:    otherNames(g),
 		Keys:     []int{pointsKey(g)},
@@ -259,17 +258,17 @@ func findingsOf(g *marks.Grade) (all []marks.Finding) {
 // rowWithout is rowOf for a student without a submission.
 func (t *studentTable) rowWithout(g *marks.Grade) *studentRow {
 	status, v := statusUnclear, marks.Broken
-	if decision.Absent(g) {
+	if record.Absent(g) {
 		status, v = statusAbsent, marks.Skipped
 	}
-	row := &studentRow{Name: say.Plain(nameOfAbsent(g)), Keys: []int{unknown}, Has: make(map[string][]int)}
+	row := &studentRow{Name: format.Plain(review.NameOfAbsent(g)), Keys: []int{unknown}, Has: make(map[string][]int)}
 	const others = 3 // the name, the points and the findings
 	for range len(t.Columns) - others {
 		row.addCell(unknown, marks.Skipped)
 	}
 	t.choose(row, byStatus, status)
 	row.Findings = []marks.Finding{{What: t.Choices[byStatus][row.Has[byStatus][0]].Label, Verdict: v}}
-	if decision.Absent(g) && g.DecidedByHand() > 0 {
+	if record.Absent(g) && g.DecidedByHand() > 0 {
 		t.addDecided(row, g)
 	}
 	if g.Provisional {
@@ -333,8 +332,8 @@ func verdictOf(g *marks.Grade, part marks.PartScore) marks.Verdict {
 
 // numberOn returns the points on the student's own files or on the reference, or unknown if the submission did not run
 // there.
-func numberOn(g *marks.Grade, on marks.Ground) int {
-	if g.Ground != on {
+func numberOn(g *marks.Grade, on marks.Base) int {
+	if g.Base != on {
 		g = g.Other
 	}
 	if g == nil {
@@ -350,7 +349,7 @@ func otherNames(g *marks.Grade) string {
 		names = append(names, p.Name, p.Number, p.Login, p.Email)
 	}
 	slices.Sort(names)
-	return say.Plain(strings.TrimSpace(strings.Join(slices.Compact(names), " ")))
+	return format.Plain(strings.TrimSpace(strings.Join(slices.Compact(names), " ")))
 }
 
 // writeScript writes the script with which the staff's page of a student leads to the next one.

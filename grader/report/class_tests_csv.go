@@ -8,10 +8,9 @@ import (
 	"strconv"
 	"strings"
 
-	"distlabs/grader/decision"
-	"distlabs/grader/internal/record"
+	"distlabs/grader/internal/format"
 	"distlabs/grader/marks"
-	"distlabs/grader/say"
+	"distlabs/grader/review/record"
 )
 
 // testColumns are the headings of tests.csv. Scripts rely on docs/maintainers/columns.md, so add new columns at the end.
@@ -26,17 +25,17 @@ var testColumns = []string{
 func writeTests(w io.Writer, r *Report) error {
 	table := csv.NewWriter(w)
 	table.Write(testColumns) // table.Error reports a failed write
-	public := r.disclosure().Public
+	public := r.Policy().Public
 	var row []string // reused, because a large class has hundreds of thousands of rows
-	for i, g := range r.results {
+	for i, g := range r.Results {
 		folder := ""
-		if decision.Submitted(g) {
+		if record.Submitted(g) {
 			folder = g.Slug
 		}
-		student := append([]string{say.Cell(g.Student)}, identifierCells(g)...)
-		student = append(student, say.Cell(r.newRecord.Students[i].Section), say.Cell(folder), yesOrNo(!g.Provisional))
+		student := append([]string{format.Cell(g.Student)}, identifierCells(g)...)
+		student = append(student, format.Cell(r.Current.Students[i].Section), format.Cell(folder), yesOrNo(!g.Provisional))
 		for _, p := range g.Parts {
-			attempted := decision.Submitted(g) && !wasSkipped(g, p) && !p.OnlyStubs
+			attempted := record.Submitted(g) && !wasSkipped(g, p) && !p.OnlyStubs
 			part := slices.Concat(student, []string{p.Name, yesOrNo(attempted), strconv.Itoa(p.Points), strconv.Itoa(p.Max)})
 			for _, t := range p.Tests {
 				row = append(append(row[:0], part...), t.Test, yesOrNo(!public[t.Test]))
@@ -52,7 +51,7 @@ func writeTests(w io.Writer, r *Report) error {
 func identifierCells(g *marks.Grade) (cells []string) {
 	p := record.PersonOf(g)
 	for _, id := range []string{p.Name, p.Number, p.Login, p.Email, p.Canvas, p.Moodle, p.MoodleFolder} {
-		cells = append(cells, say.Cell(id))
+		cells = append(cells, format.Cell(id))
 	}
 	return cells
 }
@@ -70,8 +69,8 @@ func appendScore(row []string, g *marks.Grade, t marks.TestScore) []string {
 			others = append(others, e.Rule)
 		}
 	}
-	if g.Trouble != nil && g.Broken == "" {
-		cause = g.Trouble.Cause
+	if g.Rejection != nil && g.Broken == "" {
+		cause = g.Rejection.Cause
 	}
 	reason, before := "", ""
 	if t.ByHand != nil {
@@ -79,9 +78,9 @@ func appendScore(row []string, g *marks.Grade, t marks.TestScore) []string {
 	}
 	return append(row,
 		strconv.Itoa(t.Points), strconv.Itoa(t.Max), t.Verdict.String(),
-		say.Cell(string(cause)), say.Cell(rule), say.Cell(strings.Join(others, " ")),
+		format.Cell(string(cause)), format.Cell(rule), format.Cell(strings.Join(others, " ")),
 		strconv.Itoa(failedRuns), strconv.Itoa(t.Runs),
-		say.Cell(reason), before)
+		format.Cell(reason), before)
 }
 
 // studentsFailures returns a test's failures, the most frequent one first, and the number of failed runs. It leaves

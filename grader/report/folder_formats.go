@@ -5,6 +5,7 @@ import (
 	"io"
 
 	"distlabs/grader/marks"
+	"distlabs/grader/review/record"
 )
 
 // A gradeFormat is a file with one result.
@@ -16,7 +17,7 @@ type gradeFormat struct {
 
 // studentFormats are the files in a student's folder.
 var studentFormats = []gradeFormat{
-	{Name: "results.json", What: "for Gradescope", write: WriteGradescope},
+	{Name: "results.json", What: "for Gradescope", write: writeGradescope},
 	{Name: "junit.xml", What: "JUnit", write: writeJUnit},
 	{Name: "report.md", What: "Markdown", write: writeMarkdown},
 	{Name: "report.txt", What: "text", write: WriteText},
@@ -25,7 +26,7 @@ var studentFormats = []gradeFormat{
 // staffFormats returns the files in the staff's folder of a student.
 func (r *Report) staffFormats() []gradeFormat {
 	return []gradeFormat{
-		{Name: CardFile, What: "everything, as JSON", write: r.writeCard},
+		{Name: record.GradeFile, What: "everything, as JSON", write: r.writeCard},
 		{Name: "junit.xml", What: "JUnit", write: writeJUnit},
 		{Name: "report.txt", What: "text", write: WriteText},
 	}

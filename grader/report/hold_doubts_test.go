@@ -10,9 +10,10 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"distlabs/grader/decision"
-	"distlabs/grader/internal/doubt"
 	"distlabs/grader/marks"
+	"distlabs/grader/review"
+	"distlabs/grader/review/doubt"
+	"distlabs/grader/review/record"
 )
 
 // confirmAll does what override -replace everybody does.
@@ -21,7 +22,7 @@ func (c *toyClass) confirmAll(kind doubt.Kind) error {
 	if _, err := r.ConfirmForClass(grades, kind); err != nil {
 		return err
 	}
-	return r.Class(grades)
+	return r.Write(grades)
 }
 
 // Each kind of doubt is one decision, however many students it holds, and one command settles it.
@@ -42,25 +43,25 @@ func TestADoubtIsOneDecision(t *testing.T) {
 		c.Opened = true
 		_, err = c.ConfirmForClass(c.grades, kind)
 		require.NoError(t, err)
-		require.Len(t, c.rowsWith(canvas, noCause), 3, kind)
+		require.Len(t, c.rowsWith(review.InCanvas, review.noCause), 3, kind)
 	}
 }
 
 func TestADoubtHoldsOnlyPointsThatItCouldChange(t *testing.T) {
 	c := newToyClass(t, t.TempDir(), classList)
 	c.submit(c.ada, 2)
-	require.False(t, dependsOn(c.ada, doubt.Doubt{Kind: doubt.DayOnly, Penalty: 2}))
-	require.True(t, dependsOn(c.ada, doubt.Doubt{Kind: doubt.DayOnly, Penalty: 1}))
+	require.False(t, review.dependsOn(c.ada, doubt.Doubt{Kind: doubt.DayOnly, Penalty: 2}))
+	require.True(t, review.dependsOn(c.ada, doubt.Doubt{Kind: doubt.DayOnly, Penalty: 1}))
 	c.ada.Points, c.ada.Lateness.Points = 0, 1 // the penalty has taken everything
-	require.False(t, dependsOn(c.ada, doubt.Doubt{Kind: doubt.DayOnly, Penalty: 5}))
+	require.False(t, review.dependsOn(c.ada, doubt.Doubt{Kind: doubt.DayOnly, Penalty: 5}))
 
 	loose := doubt.Doubt{Kind: doubt.LooseFiles, About: []string{"greet.go"}}
-	require.False(t, dependsOn(toyGrade(c.Lab, "dan", nil), loose))
+	require.False(t, review.dependsOn(toyGrade(c.Lab, "dan", nil), loose))
 	ben := c.grades[1]
 	ben.Corrected = &marks.Corrected{Files: []string{"counter.go"}}
-	require.True(t, dependsOn(ben, loose))
+	require.True(t, review.dependsOn(ben, loose))
 	ben.Corrected.Files = loose.About
-	require.False(t, dependsOn(ben, loose))
+	require.False(t, review.dependsOn(ben, loose))
 }
 
 // Accepting one kind of doubt leaves the others open, even if the command is repeated.
@@ -106,19 +107,19 @@ func TestAnOldGradebookLeavesRowsOut(t *testing.T) {
 	hoursPass(c, 7)
 	for range 2 { // every command says so
 		c = command(100, 0)
-		require.Empty(t, c.rowsWith(canvas, noCause))
+		require.Empty(t, c.rowsWith(review.InCanvas, review.noCause))
 		c.requireHeld("")
 		require.Equal(t, 1, c.openCases())
 		news := c.News()
 		require.Regexp(t, `leaves out 3 grades.* of ada are NOT UPLOADED.* override .*-roster FILE$`, news[len(news)-2])
 	}
-	require.Len(t, command(0, 0).rowsWith(canvas, noCause), 3)
+	require.Len(t, command(0, 0).rowsWith(review.InCanvas, review.noCause), 3)
 }
 
-func rosterSavedAt(t *testing.T, text string, at time.Time) *decision.Roster {
+func rosterSavedAt(t *testing.T, text string, at time.Time) *record.Roster {
 	file := filepath.Join(t.TempDir(), "book.csv")
 	require.NoError(t, errors.Join(os.WriteFile(file, []byte(text), 0o644), os.Chtimes(file, at, at)))
-	roster, err := decision.ReadRoster(file)
+	roster, err := record.ReadRoster(file)
 	require.NoError(t, err)
 	return roster
 }

@@ -3,7 +3,8 @@ package report
 import (
 	"testing"
 
-	"distlabs/grader/handin"
+	"distlabs/grader/intake"
+	"distlabs/grader/review"
 )
 
 // Unread work holds a grade unless nothing could raise it. Ada earns all points of the first part.
@@ -16,9 +17,9 @@ func TestUnreadWorkHoldsAGradeThatCouldRise(t *testing.T) {
 	}{
 		"all points":                {points: 2},
 		"all points with the bonus": {bonusParts: []int{1}, points: 2},
-		"a bonus is missing":        {bonusParts: []int{1}, points: 1, reason: unopened.reason},
-		"only bonus parts":          {bonusParts: []int{0, 1}, points: 1, reason: unopened.reason},
-		"a late penalty":            {points: 2, daysLate: 1, reason: unopened.reason},
+		"a bonus is missing":        {bonusParts: []int{1}, points: 1, reason: review.unopened.reason},
+		"only bonus parts":          {bonusParts: []int{0, 1}, points: 1, reason: review.unopened.reason},
+		"a late penalty":            {points: 2, daysLate: 1, reason: review.unopened.reason},
 	} {
 		t.Run(name, func(t *testing.T) {
 			c := newToyClass(t, t.TempDir(), canvasBook)
@@ -27,7 +28,7 @@ func TestUnreadWorkHoldsAGradeThatCouldRise(t *testing.T) {
 			}
 			c.ada.Parts[1].Tests[0].Points = tc.points
 			c.submit(c.ada, tc.daysLate)
-			c.facts.Unopened = handin.Unopened{Why: "greet (1).go wasn't graded", Upload: "both"}
+			c.facts.Unopened = intake.UnreadWork{Why: "greet (1).go wasn't graded", Upload: "both"}
 			c.write()
 			c.requireHeld(tc.reason)
 		})

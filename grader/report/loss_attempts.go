@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"slices"
 
+	"distlabs/grader/internal/format"
 	"distlabs/grader/marks"
-	"distlabs/grader/say"
 )
 
 // Every test of a skipped part fails, but these failures are not bugs. A real attempt can earn nothing too, so the code
@@ -18,13 +18,13 @@ const notAttempted = "not attempted"
 // staff awarded them.
 func wasSkipped(g *marks.Grade, part marks.PartScore) bool {
 	mayHavePassed := func(t marks.TestScore) bool { return t.ByHand == nil && t.Points+t.Withheld > 0 }
-	onlyByHand := g.Trouble == nil && part.Stubs && !slices.ContainsFunc(part.Tests, mayHavePassed)
+	onlyByHand := g.Rejection == nil && part.Stubs && !slices.ContainsFunc(part.Tests, mayHavePassed)
 	return g.Unwritten(part) || onlyByHand
 }
 
 // wasAttempted is like [marks.Grade.Tried], but includes a bonus part whose code was written and earned nothing.
 func wasAttempted(g *marks.Grade, part marks.PartScore) bool {
-	ranOwnCode := g.Trouble == nil && !part.OnlyStubs
+	ranOwnCode := g.Rejection == nil && !part.OnlyStubs
 	return !wasSkipped(g, part) && (g.Tried(part) || ranOwnCode)
 }
 
@@ -48,7 +48,7 @@ func skippedBonus(g *marks.Grade) string {
 	if parts == nil || g.AllStubs {
 		return ""
 	}
-	return fmt.Sprintf("did not attempt bonus %s %s", say.Plural(len(parts), "part"), series(parts, "or"))
+	return fmt.Sprintf("did not attempt bonus %s %s", format.Plural(len(parts), "part"), format.Series(parts, "or"))
 }
 
 // skippedLabel returns the words that follow the score of a skipped part, or "" for any other part.
@@ -61,14 +61,14 @@ func skippedLabel(g *marks.Grade, part marks.PartScore) string {
 
 // addStubs explains the loss of parts that were not attempted.
 func (x *explanation) addStubs() {
-	x.Headline = x.because("your submission has no code for " + agreeing(len(x.Parts), "that part", "those parts"))
+	x.Headline = x.because("your submission has no code for " + format.Agreeing(len(x.Parts), "that part", "those parts"))
 	if x.grade.AllStubs {
 		x.Headline = x.because("you submitted the stubs unchanged")
 	} else {
 		x.addMissingCode()
 	}
 	if ignored := workAfterClosing(x.whole); ignored != "" {
-		x.Headline = x.because("you had submitted no code for " + agreeing(len(x.Parts), "that part", "those parts") +
+		x.Headline = x.because("you had submitted no code for " + format.Agreeing(len(x.Parts), "that part", "those parts") +
 			" by the closing time")
 		x.Remarks = append([]string{ignored}, x.Remarks...)
 	}
@@ -90,14 +90,14 @@ func (x *explanation) addMissingCode() {
 		case part.OnlyStubs:
 			x.Remarks = append(x.Remarks, fmt.Sprintf("The code for part %s was not submitted.", part.Name))
 		case len(stubs) > 0:
-			verb := agreeing(len(stubs), "is still a stub", "are still stubs")
+			verb := format.Agreeing(len(stubs), "is still a stub", "are still stubs")
 			if len(stubs) > mostStubs+1 {
-				stubs = say.FirstFew(stubs, mostStubs, "%d more functions")
+				stubs = format.FirstFew(stubs, mostStubs, "%d more functions")
 			}
-			x.Remarks = append(x.Remarks, fmt.Sprintf("In part %s, %s %s.", part.Name, series(stubs, "and"), verb))
+			x.Remarks = append(x.Remarks, fmt.Sprintf("In part %s, %s %s.", part.Name, format.Series(stubs, "and"), verb))
 		case len(part.Unused) > 0:
 			const text = "For part %s, your code doesn't use %s."
-			x.Remarks = append(x.Remarks, fmt.Sprintf(text, part.Name, series(part.Unused, "or")))
+			x.Remarks = append(x.Remarks, fmt.Sprintf(text, part.Name, format.Series(part.Unused, "or")))
 		}
 	}
 }
@@ -108,7 +108,7 @@ func (x *explanation) addPrerequisites() {
 		if part.Lacks != nil {
 			const text = "Part %s builds on %s %s, for which your submission has no code. Write that code first, " +
 				"because these tests may fail without it even if %[1]s is correct."
-			x.advise(fmt.Sprintf(text, part.Name, say.Plural(len(part.Lacks), "part"), series(part.Lacks, "and")), "")
+			x.advise(fmt.Sprintf(text, part.Name, format.Plural(len(part.Lacks), "part"), format.Series(part.Lacks, "and")), "")
 		}
 	}
 }

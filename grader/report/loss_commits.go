@@ -4,11 +4,11 @@ import (
 	"fmt"
 	"slices"
 
-	"distlabs/grader/decision"
-	"distlabs/grader/internal/choose"
-	"distlabs/grader/internal/commits"
+	"distlabs/grader/commits"
+	"distlabs/grader/internal/format"
 	"distlabs/grader/marks"
-	"distlabs/grader/say"
+	"distlabs/grader/marks/choose"
+	"distlabs/grader/review/record"
 )
 
 // commitLines returns sentences that tell a student which commit counted and why. The staff's copy of a grade also
@@ -22,7 +22,7 @@ func commitLines(g *marks.Grade) (lines []string) {
 		lines = append(lines, fmt.Sprintf("We graded %s%s.", graded, whyItCounts(g)))
 	}
 	if seenAt := c.Candidates[c.Counted].SeenAt; !seenAt.IsZero() && g.Lateness != nil && g.Lateness.Cost > 0 {
-		lines = append(lines, fmt.Sprintf("We first saw this work on your default branch on %s.", say.Time(seenAt)))
+		lines = append(lines, fmt.Sprintf("We first saw this work on your default branch on %s.", format.Time(seenAt)))
 	}
 	isFull := choose.HasFullPoints(g)
 	for i, other := range c.Candidates {
@@ -39,14 +39,14 @@ func commitLines(g *marks.Grade) (lines []string) {
 		default:
 			points := other.Scores.Points
 			lines = append(lines, fmt.Sprintf("We also tried %s, which would earn %d %s for %s%s.",
-				other.Commit, points, say.Plural(points, "point"), choose.GradedParts(g), afterPenalty(other)))
+				other.Commit, points, format.Plural(points, "point"), choose.GradedParts(g), afterPenalty(other)))
 		}
 	}
 	if !isFull {
 		lines = append(lines, uncountedWork(g)...)
 	}
 	for _, d := range choose.Doubts(c) {
-		lines = append(lines, say.Plain(fmt.Sprintf("For the staff: %s.", d)))
+		lines = append(lines, format.Plain(fmt.Sprintf("For the staff: %s.", d)))
 	}
 	return lines
 }
@@ -75,7 +75,7 @@ func workAfterClosing(g *marks.Grade) string {
 		return ""
 	}
 	return fmt.Sprintf("Your work in %s doesn't count for %s, because those submissions closed on %s.",
-		c.Newer, choose.GradedParts(g), say.Time(c.ClosesAt))
+		c.Newer, choose.GradedParts(g), format.Time(c.ClosesAt))
 }
 
 // whyItCounts returns the end of the sentence that names the graded commit.
@@ -90,7 +90,7 @@ func whyItCounts(g *marks.Grade) string {
 		return ", because it is your last commit before the deadline"
 	case c.Rule == commits.Newest:
 		return ", because it is your newest commit"
-	case isClosed(g):
+	case marks.IsClosed(g):
 		return ", but it earns no points because its work came after the closing time"
 	case g.Withheld > 0 || slices.ContainsFunc(c.Candidates, scoresMore):
 		return ", but your grade isn't final yet"
@@ -111,7 +111,7 @@ func afterPenalty(c marks.Candidate) string {
 func (v *ClassView) IgnoredWork() (lines []string) {
 	for _, g := range v.Grades {
 		if line := choose.IgnoredWork(g.Choice); line != "" {
-			lines = append(lines, decision.NameOf(g)+": "+line)
+			lines = append(lines, record.NameOf(g)+": "+line)
 		}
 	}
 	return lines

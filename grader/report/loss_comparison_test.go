@@ -10,9 +10,9 @@ import (
 )
 
 func TestEarlierLabIsBlamedOnlyForWhatItCost(t *testing.T) {
-	grade := func(on marks.Ground, required, bonus int) *marks.Grade {
+	grade := func(on marks.Base, required, bonus int) *marks.Grade {
 		return &marks.Grade{
-			Ground: on,
+			Base:   on,
 			On:     []string{"lab4-raft"},
 			Points: required + bonus,
 			Max:    10,

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"slices"
 
+	"distlabs/grader/internal/format"
 	"distlabs/grader/marks"
-	"distlabs/grader/say"
 	"distlabs/labrpc/simtest"
 )
 
@@ -44,7 +44,7 @@ func firstNotes(notes []marks.NotesCount, tests map[marks.Note]int) (first []mar
 		}
 		key := noteKey(n.Note)
 		if others := tests[key] - 1; others > 0 {
-			n.Text += fmt.Sprintf(" (also in %d other %s)", others, say.Plural(others, "test"))
+			n.Text += fmt.Sprintf(" (also in %d other %s)", others, format.Plural(others, "test"))
 		}
 		if tests[key] > 0 {
 			first = append(first, n)

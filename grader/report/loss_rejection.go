@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"distlabs/grader/internal/format"
 	"distlabs/grader/marks"
 )
 
@@ -25,17 +26,17 @@ func rejectionOf(files []marks.Refused) string {
 		}
 	}
 	add := func(names []string, singular, plural, rest string) {
-		subject := series(names, "and")
+		subject := format.Series(names, "and")
 		if len(names) > 2 && clauses != nil {
-			subject = counted(len(names), "other file")
+			subject = format.Counted(len(names), "other file")
 		}
 		if names != nil {
-			clauses = append(clauses, subject+" "+agreeing(len(names), singular, plural)+" "+rest)
+			clauses = append(clauses, subject+" "+format.Agreeing(len(names), singular, plural)+" "+rest)
 		}
 	}
 	add(broken, "does", "do", "not compile")
 	add(forbidden, "was", "were", "rejected"+lintRules(findings))
-	add(dependent, "depends", "depend", agreeing(len(broken)+len(forbidden), "on it", "on them"))
+	add(dependent, "depends", "depend", format.Agreeing(len(broken)+len(forbidden), "on it", "on them"))
 	return strings.Join(clauses, ", and ")
 }
 
@@ -74,11 +75,11 @@ func (x *explanation) addRejection() {
 	}
 	x.Headline = x.because(rejectionOf(files))
 	x.Remarks = []string{fmt.Sprintf("To grade the rest of your work, the grader left out %s, so your code in %s never ran.",
-		series(names, "and"), agreeing(len(names), "that file", "those files"))}
+		format.Series(names, "and"), format.Agreeing(len(names), "that file", "those files"))}
 	if x.Parts == nil {
 		x.Headline = rejectionOf(files) + "."
 		if len(x.grade.StandIns) > 0 {
-			x.Remarks[0] += " The tests used our stubs for " + series(x.grade.StandIns, "and") +
+			x.Remarks[0] += " The tests used our stubs for " + format.Series(x.grade.StandIns, "and") +
 				", so some of the failures below may come from the stubs."
 		}
 	} else {
@@ -104,7 +105,7 @@ func (x *explanation) addReplacements() {
 	}
 	distinct := func(all []string) []string { return slices.Compact(slices.Sorted(slices.Values(all))) }
 	x.Remarks[0] += fmt.Sprintf(" It used the original %s instead, and %s did not pass.",
-		agreeing(len(distinct(stubs)), "stub", "stubs"), counted(len(x.Tests), "test"))
+		format.Agreeing(len(distinct(stubs)), "stub", "stubs"), format.Counted(len(x.Tests), "test"))
 	if rules != nil {
 		x.Remarks = append(x.Remarks, fmt.Sprintf("The tests%s ran a mix of your code and our stubs, "+
 			"so these failures could come from either: %s.", inParts(mixed), strings.Join(distinct(rules), ", ")))
@@ -113,7 +114,7 @@ func (x *explanation) addReplacements() {
 
 // addTrouble explains why none of the submission was run.
 func (x *explanation) addTrouble() {
-	t := x.grade.Trouble
+	t := x.grade.Rejection
 	x.Parts = nil // all of them
 	switch t.Cause {
 	case marks.CauseCompile:
@@ -122,14 +123,14 @@ func (x *explanation) addTrouble() {
 		x.Headline = x.because("your code was rejected" + lintRules(t.Lines))
 	default:
 		x.Headline = x.because(kindPhrases[lostToTrouble].clause)
-		x.Examples = []example{{Text: sentence(t.Text), Output: t.Lines}}
+		x.Examples = []example{{Text: format.Sentence(t.Text), Output: t.Lines}}
 		x.addWarnings()
 		x.advise(`Check your files against the instructions (handout "Submitting"), and contact the staff.`, "")
 		return
 	}
 	x.Remarks = []string{"None of the tests could be run."}
 	if len(t.Lines) == 0 {
-		x.Remarks[0] = sentence(t.Text)
+		x.Remarks[0] = format.Sentence(t.Text)
 	}
 	x.addErrors(t.Lines, t.Cause == marks.CauseCompile && x.ownResult() != x.grade)
 }
@@ -142,14 +143,14 @@ func (x *explanation) addErrors(errors []string, onReference bool) {
 	x.addWarnings()
 	if onReference {
 		x.advise(fmt.Sprintf("Your code was compiled against the reference %s, which doesn't have any helpers that you "+
-			"added to that lab. If you use such a helper, move it into %s.", series(x.grade.On, "and"), x.grade.Lab), "")
+			"added to that lab. If you use such a helper, move it into %s.", format.Series(x.grade.On, "and"), x.grade.Lab), "")
 	}
-	x.advise("Fix the "+agreeing(len(errors), "error", "errors")+", then test your code with:", x.command("test"))
+	x.advise("Fix the "+format.Agreeing(len(errors), "error", "errors")+", then test your code with:", x.command("test"))
 }
 
 // ownResult returns the result on the student's own files.
 func (x *explanation) ownResult() *marks.Grade {
-	if x.whole.Ground == marks.Reference && x.whole.Other != nil {
+	if x.whole.Base == marks.Reference && x.whole.Other != nil {
 		return x.whole.Other
 	}
 	return x.whole
@@ -172,6 +173,6 @@ func dropStubFailures(g *marks.Grade, part marks.PartScore, t *marks.TestScore) 
 		t.Notes = nil
 		t.Remark = "part " + part.Name + " was " + notAttempted
 	case len(part.Replaced) > 0:
-		t.Remark = "this failure may come from our stub code in " + series(part.Replaced, "and")
+		t.Remark = "this failure may come from our stub code in " + format.Series(part.Replaced, "and")
 	}
 }

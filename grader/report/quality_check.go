@@ -6,9 +6,9 @@ import (
 	"slices"
 	"time"
 
-	"distlabs/grader/disk"
+	"distlabs/grader/internal/disk"
+	"distlabs/grader/internal/format"
 	"distlabs/grader/marks"
-	"distlabs/grader/say"
 )
 
 // checkedSchema is the version of check.json.
@@ -52,7 +52,7 @@ type MutantRuns struct {
 }
 
 // Each returns the average time of a run.
-func (t TestTally) Each() string { return say.Round(t.Real / time.Duration(max(1, t.Runs))) }
+func (t TestTally) Each() string { return format.Round(t.Real / time.Duration(max(1, t.Runs))) }
 
 // checkFile returns the path of check.json.
 func checkFile(dir string, lab *marks.Lab) string { return filepath.Join(dir, lab.Dir, "check.json") }

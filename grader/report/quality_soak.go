@@ -3,7 +3,7 @@ package report
 import (
 	"path/filepath"
 
-	"distlabs/grader/disk"
+	"distlabs/grader/internal/disk"
 	"distlabs/grader/marks"
 )
 

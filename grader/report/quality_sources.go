@@ -11,7 +11,7 @@ const testsPage = "tests.html"
 
 // About returns what a test checks, or "" if the reader of the page may not see it.
 func (p *gradePage) About(ts marks.TestScore) string {
-	if !p.Staff && !p.Report.disclosure().Tells(&ts) {
+	if !p.Staff && !p.Report.Policy().Tells(&ts) {
 		return ""
 	}
 	return p.Report.Tests[ts.Test].About
@@ -26,7 +26,7 @@ func (p *gradePage) Source(ts marks.TestScore) string {
 }
 
 // Public reports whether a test is public, so that students can run it.
-func (r *Report) Public(test string) bool { return r.disclosure().Public[test] }
+func (r *Report) Public(test string) bool { return r.Policy().Public[test] }
 
 // File returns the path of the file with a test in the course.
 func (r *Report) File(t marks.TestSource) string {

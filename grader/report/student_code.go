@@ -11,9 +11,9 @@ import (
 	"strconv"
 	"strings"
 
-	"distlabs/grader/decision"
-	"distlabs/grader/disk"
+	"distlabs/grader/internal/disk"
 	"distlabs/grader/marks"
+	"distlabs/grader/review/record"
 )
 
 // CodeDir is the folder that stores the graded files, inside the staff's folder of a student. The underscore makes the
@@ -40,7 +40,7 @@ func (r *Report) code(p *program, staff string) error {
 	for _, name := range slices.Sorted(maps.Keys(g.Code)) {
 		if fs.ValidPath(name) && filepath.IsLocal(filepath.FromSlash(name)) {
 			texts[name] = g.Code[name]
-			files = append(files, codeFile{name, decision.LinesOf(g.Code[name])})
+			files = append(files, codeFile{name, record.LinesOf(g.Code[name])})
 		}
 	}
 	if err := disk.WriteAll(filepath.Join(staff, CodeDir), texts); err != nil {
@@ -53,14 +53,14 @@ func (r *Report) code(p *program, staff string) error {
 	for each := g; each != nil; each = each.Other {
 		prefix := "" // see gradeView
 		if each != g {
-			prefix = string(each.Ground) + "-"
+			prefix = string(each.Base) + "-"
 		}
 		for t, e := range each.Failures() {
 			if e.Trace == "" {
 				continue
 			}
 			err := writePage("beside.html", filepath.Join(staff, filepath.FromSlash(beside(e.Trace))), map[string]any{
-				"Student": decision.NameOf(g),
+				"Student": record.NameOf(g),
 				"Back":    above(e.Trace) + "index.html#" + prefix + t.Test,
 				"Test":    t.Test,
 				"Seed":    e.Seed,
@@ -117,7 +117,7 @@ func excerpts(g *marks.Grade, places []string) (all []excerpt) {
 	for _, at := range places[:min(most, len(places))] {
 		colon := strings.LastIndex(at, ":")
 		line, _ := strconv.Atoi(at[colon+1:]) // digits
-		lines := decision.LinesOf(g.Code[at[:colon]])
+		lines := record.LinesOf(g.Code[at[:colon]])
 		x := excerpt{Place: at}
 		for n := max(1, line-around); n <= min(len(lines), line+around); n++ {
 			x.Lines = append(x.Lines, codeLine{Number: n, Text: lines[n-1], At: n == line})

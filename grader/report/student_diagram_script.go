@@ -14,8 +14,7 @@ import (
 	"strings"
 	"sync"
 
-	"distlabs/grader/disk"
-	"distlabs/grader/internal/fileop"
+	"distlabs/grader/internal/disk"
 	"distlabs/grader/marks"
 	drawing "distlabs/labrpc/stage"
 )
@@ -62,7 +61,7 @@ func writeStaffsDrawing(g *marks.Grade, staff string) error {
 		return err
 	}
 	text := fmt.Appendf(nil, "%s\n%s\nsetCommand(%s);\n", drawing.Script(), setCommand, list)
-	return fileop.ReplaceUnsynced(filepath.Join(staff, drawingFile()), text)
+	return disk.ReplaceUnsynced(filepath.Join(staff, drawingFile()), text)
 }
 
 // shareDrawing makes the diagram in a file use the script of its folder. A diagram with another script stays as it is,
@@ -92,9 +91,9 @@ func renewDrawings(g *marks.Grade, staff string) error {
 	}
 	for name := range commandsOf(g) {
 		file := filepath.Join(staff, filepath.FromSlash(name))
-		old, err := ReadLeft(file)
+		old, err := disk.ReadUntrusted(file)
 		if err == nil && old != nil {
-			err = fileop.ReplaceUnsynced(file, shareDrawing(old, name))
+			err = disk.ReplaceUnsynced(file, shareDrawing(old, name))
 		}
 		if err != nil {
 			return err

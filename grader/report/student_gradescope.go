@@ -5,8 +5,8 @@ import (
 	"io"
 	"strings"
 
+	"distlabs/grader/internal/format"
 	"distlabs/grader/marks"
-	"distlabs/grader/say"
 )
 
 // GradescopeResults is the results.json that an autograder writes for Gradescope. Gradescope does not
@@ -38,11 +38,11 @@ type GradescopePoints struct {
 	MaxScore int `json:"max_score"`
 }
 
-// WriteGradescope writes what a student may see of a result in Gradescope's format. Gradescope hides tests with
+// writeGradescope writes what a student may see of a result in Gradescope's format. Gradescope hides tests with
 // the disclosure TellLater until its own due date.
-func WriteGradescope(w io.Writer, g *marks.Grade) error { return WriteUnfinished(w, g, "") }
+func writeGradescope(w io.Writer, g *marks.Grade) error { return WriteUnfinished(w, g, "") }
 
-// WriteUnfinished is like [WriteGradescope] for an incomplete result. The output begins with why, which explains what
+// WriteUnfinished is like writeGradescope for an incomplete result. The output begins with why, which explains what
 // is missing.
 func WriteUnfinished(w io.Writer, g *marks.Grade, why string) error {
 	output := gradescopeOutput(g)
@@ -109,7 +109,7 @@ func gradescopeOf(part marks.PartScore, ts marks.TestScore) gradescopeTest {
 		lines = append(lines, strings.Trim(passedRuns(ts), " ()"))
 	}
 	if ts.Remark != "" {
-		lines = append(lines, say.Plain(ts.Remark))
+		lines = append(lines, format.Plain(ts.Remark))
 	}
 	if ts.OnlyRaced() && ts.Tells != marks.TellLater {
 		lines = append(lines, "This test found a data race. See the summary for details.")
@@ -156,6 +156,6 @@ func withoutLaterResults(g *marks.Grade) *marks.Grade {
 	}
 	// Whether there is a second result, and which of the two counts, depends on the hidden outcomes.
 	shown.Other = nil
-	shown.Ground = ""
+	shown.Base = ""
 	return shown
 }

@@ -6,9 +6,9 @@ import (
 	"io"
 	"strings"
 
-	"distlabs/grader/decision"
+	"distlabs/grader/internal/format"
 	"distlabs/grader/marks"
-	"distlabs/grader/say"
+	"distlabs/grader/review/record"
 )
 
 // The elements of a JUnit report.
@@ -57,8 +57,8 @@ func writeJUnit(w io.Writer, g *marks.Grade) error {
 // name of the student's folder.
 func writeClassJUnit(w io.Writer, class *Report) error {
 	r := new(junitReport)
-	for _, g := range class.results {
-		s := junitSuiteOf(g, say.Plain(decision.NameOf(g)), g.Parts...)
+	for _, g := range class.Results {
+		s := junitSuiteOf(g, format.Plain(record.NameOf(g)), g.Parts...)
 		for i := range s.Cases {
 			s.Cases[i].Class += "." + strings.ReplaceAll(g.Slug, ".", "_")
 		}
@@ -123,15 +123,15 @@ func junitSuiteOf(g *marks.Grade, name string, parts ...marks.PartScore) junitSu
 // junitOf returns the reason why a test did not pass.
 func junitOf(g *marks.Grade, part marks.PartScore, ts marks.TestScore) *junitVerdict {
 	dropStubFailures(g, part, &ts)
-	v := &junitVerdict{Message: say.Plain(ts.Remark)}
+	v := &junitVerdict{Message: format.Plain(ts.Remark)}
 	lines := findings(part, ts)
 	if len(ts.Evidence) > 0 {
 		v.Message = lines[0]
 		v.Type = string(ts.Evidence[0].Cause)
-	} else if g.Trouble != nil {
-		v.Type = string(g.Trouble.Cause)
-		for _, line := range g.Trouble.Lines {
-			lines = append(lines, say.Plain(line))
+	} else if g.Rejection != nil {
+		v.Type = string(g.Rejection.Cause)
+		for _, line := range g.Rejection.Lines {
+			lines = append(lines, format.Plain(line))
 		}
 	}
 	v.Text = strings.Join(lines, "\n")

@@ -13,7 +13,7 @@ import (
 func writeMarkdown(w io.Writer, g *marks.Grade) error {
 	var b strings.Builder
 	p := printTo(&b)
-	p("# %s: %s\n", g.Lab, scoreOf(g))
+	p("# %s: %s\n", g.Lab, marks.ScoreOf(g))
 	p("%s\n", codeBlock(textOf(func(p printer) {
 		p("%s", titleOf(g))
 		writeSummary(g, p)

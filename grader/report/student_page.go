@@ -11,8 +11,8 @@ import (
 	"strconv"
 	"strings"
 
+	"distlabs/grader/internal/format"
 	"distlabs/grader/marks"
-	"distlabs/grader/say"
 	"distlabs/labrpc/simtest"
 )
 
@@ -188,7 +188,7 @@ func (v testView) Override() string {
 	if !v.Page.Staff || v.Prefix != "" || v.Points >= v.Max {
 		return ""
 	}
-	return v.Page.Report.overrideTest(v.Page.Grade, v.Test, strconv.Itoa(v.Max))
+	return v.Page.Report.OverrideTest(v.Page.Grade, v.Test, strconv.Itoa(v.Max))
 }
 
 // comesFirst reports whether the page shows a test among the failures. It does not show there what fails only because
@@ -238,7 +238,7 @@ func (v gradeView) Fold(part marks.PartScore) fold {
 	}
 	var counts []string
 	for _, outcome := range slices.Sorted(maps.Keys(by)) {
-		counts = append(counts, fmt.Sprintf("%d %s %s", by[outcome], say.Plural(by[outcome], "test"), outcome))
+		counts = append(counts, fmt.Sprintf("%d %s %s", by[outcome], format.Plural(by[outcome], "test"), outcome))
 	}
 	f.Summary = strings.Join(counts, ", ")
 	if wasSkipped(v.Grade, part) {

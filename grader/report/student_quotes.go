@@ -8,8 +8,8 @@ import (
 	"strconv"
 	"strings"
 
-	"distlabs/grader/decision"
 	"distlabs/grader/marks"
+	"distlabs/grader/review/record"
 	"distlabs/labrpc/stack"
 )
 
@@ -70,7 +70,7 @@ func quotesIn(g *marks.Grade, messages ...string) (quotes []quote) {
 		if len(files) != 1 { // two labs can have files with the same name
 			continue
 		}
-		lines := decision.LinesOf(g.Code[files[0]])
+		lines := record.LinesOf(g.Code[files[0]])
 		text := strings.TrimSpace(lines[n-1])
 		if len(text) > longest {
 			text = strings.ToValidUTF8(text[:longest], "") + "…"
@@ -88,7 +88,7 @@ func filesOf(g *marks.Grade, m []string) (files []string, line int) {
 	name, function := path.Clean(m[1]), m[3]
 	line, _ = strconv.Atoi(m[2]) // an overflow is out of range, too
 	for _, file := range slices.Sorted(maps.Keys(g.Code)) {
-		if !mayBeNamed(g, file, name) || line < 1 || line > len(decision.LinesOf(g.Code[file])) {
+		if !mayBeNamed(g, file, name) || line < 1 || line > len(record.LinesOf(g.Code[file])) {
 			continue
 		}
 		if function == "" || (stack.Frame{Func: "package." + function, Line: line}).Fits(g.Code[file]) {
@@ -110,7 +110,7 @@ func mayBeNamed(g *marks.Grade, file, name string) bool {
 	}
 	isLab := func(folder string) bool { return folder == g.Lab || slices.Contains(g.On, folder) }
 	folder, named := path.Base(path.Dir(file)), path.Base(path.Dir(name))
-	if g.Ground == marks.Reference && slices.Contains(g.On, named) {
+	if g.Base == marks.Reference && slices.Contains(g.On, named) {
 		return false // it is in our solution
 	}
 	return endsWith(file, name) || isLab(named) && (folder == named || !isLab(folder))

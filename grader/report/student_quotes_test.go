@@ -36,10 +36,10 @@ func TestACourseFileIsNotTheStudents(t *testing.T) {
 	const code = "func (kv *KV) Do() {\n\tkv.serve()\n}\n"
 	for _, file := range []string{"server.go", "lab5-kvraft/server.go", "ada/final/server.go"} {
 		g := &marks.Grade{
-			Lab:    "lab5-kvraft",
-			On:     []string{"lab4-raft"},
-			Ground: marks.Reference,
-			Code:   map[string][]byte{file: []byte(code)},
+			Lab:  "lab5-kvraft",
+			On:   []string{"lab4-raft"},
+			Base: marks.Reference,
+			Code: map[string][]byte{file: []byte(code)},
 		}
 		for message, isStudents := range map[string]bool{
 			"read at server.go:2 in (*KV).Do":                true,

@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
-	"distlabs/grader/decision"
+	"distlabs/grader/internal/format"
 	"distlabs/grader/marks"
-	"distlabs/grader/say"
+	"distlabs/grader/review/record"
 )
 
 // A printer writes lines.
@@ -29,7 +29,7 @@ func textOf(write func(printer)) string {
 // lines prints lines that may contain a student's text, without wrapping them.
 func (p printer) lines(indent string, lines ...string) {
 	for _, line := range lines {
-		p("%s%s", indent, say.Plain(line))
+		p("%s%s", indent, format.Plain(line))
 	}
 }
 
@@ -70,7 +70,7 @@ func WriteText(w io.Writer, g *marks.Grade) error {
 
 // titleOf returns the first line of a report.
 func titleOf(g *marks.Grade) string {
-	return fmt.Sprintf("%s, %s: %s; %s", say.Plain(decision.NameOf(g)), g.Lab, scoreOf(g), testsOf(g))
+	return fmt.Sprintf("%s, %s: %s; %s", format.Plain(record.NameOf(g)), g.Lab, marks.ScoreOf(g), testsOf(g))
 }
 
 // writeSummary says if the points aren't final, and explains why points are missing.
@@ -78,7 +78,7 @@ func writeSummary(g *marks.Grade, p printer) {
 	if g.Provisional {
 		p.paragraph("", provisionalNotice)
 	}
-	if g.Ground != "" {
+	if g.Base != "" {
 		p.paragraph("", comparisonOf(g))
 	}
 	for _, x := range explain(g) {
@@ -97,7 +97,7 @@ func writeOther(g *marks.Grade, p printer) {
 }
 
 func writeExplanation(x *explanation, p printer) {
-	p("\n%s", say.Plain(x.Headline))
+	p("\n%s", format.Plain(x.Headline))
 	if x.Why != "" {
 		p.paragraph("  ", x.Why)
 	}
@@ -146,7 +146,7 @@ func writeFoot(g *marks.Grade, p printer) {
 		p.lines("", correctionOf(g))
 		p.lines("    ", g.Corrected.Changed...)
 	}
-	if g.Trouble == nil {
+	if g.Rejection == nil {
 		p.paragraph("", g.Mix+".")
 	}
 	if g.Harness == "" {
@@ -172,7 +172,7 @@ func versionsOf(g *marks.Grade) string {
 // testsOf returns how many tests failed. Like the verdict of the result, it leaves out bonus parts, unless only
 // these were graded. Moodle's comment includes this text, so its wording must not change.
 func testsOf(g *marks.Grade) string {
-	if g.Trouble != nil {
+	if g.Rejection != nil {
 		return "no test was run"
 	}
 	if g.AllStubs {
@@ -197,7 +197,7 @@ func testsOf(g *marks.Grade) string {
 			}
 		}
 	}
-	tests := say.Plural(all, "test")
+	tests := format.Plural(all, "test")
 	if bonus {
 		tests = "required " + tests
 	}
@@ -261,7 +261,7 @@ func writeParts(g *marks.Grade, p printer) {
 func briefFailures(g *marks.Grade, t marks.TestScore) string {
 	var all []string
 	for _, e := range t.Evidence {
-		text := say.Plain(e.Rule)
+		text := format.Plain(e.Rule)
 		if len(e.Seeds) > 0 && !isRace(e) {
 			text += fmt.Sprintf(", seed %d", e.Seed)
 		}
@@ -284,37 +284,37 @@ func findings(part marks.PartScore, t marks.TestScore) (lines []string) {
 	}
 	for _, e := range t.Evidence {
 		if e.Text == "" {
-			add("%s", say.Plain(e.Rule))
+			add("%s", format.Plain(e.Rule))
 		} else {
-			add("%s%s: %s", say.Plain(e.Rule), whenAndWhere(e), say.Plain(e.Sentence()))
+			add("%s%s: %s", format.Plain(e.Rule), whenAndWhere(e), format.Plain(e.Sentence()))
 		}
 		if e.Why != "" {
-			add("%s", say.Plain(e.Why))
+			add("%s", format.Plain(e.Why))
 		}
 		for _, line := range e.Detail {
-			add("  %s", say.Plain(line))
+			add("  %s", format.Plain(line))
 		}
 		for _, line := range e.Story() {
-			add("%s", say.Plain(line))
+			add("%s", format.Plain(line))
 		}
 		again := ""
 		if e.Again != "" {
-			again = "; reproduce: " + say.Plain(e.Again)
+			again = "; reproduce: " + format.Plain(e.Again)
 		} else if len(e.Seeds) > 0 {
-			again = fmt.Sprintf("; %s %s", say.Plural(len(e.Seeds), "seed"), seeds(e.Seeds))
+			again = fmt.Sprintf("; %s %s", format.Plural(len(e.Seeds), "seed"), seeds(e.Seeds))
 		}
-		add("in %d of %d %s%s", e.Count, t.Runs, say.Plural(t.Runs, "run"), again)
+		add("in %d of %d %s%s", e.Count, t.Runs, format.Plural(t.Runs, "run"), again)
 	}
 	for _, n := range t.Notes {
 		add("Note (in %d of %d %s): %s: %s",
-			n.Count, t.Runs, say.Plural(t.Runs, "run"), say.Plain(n.Rule), say.Plain(n.Text))
+			n.Count, t.Runs, format.Plural(t.Runs, "run"), format.Plain(n.Rule), format.Plain(n.Text))
 		if e := n.Ignored; e != nil && e.Text != "" {
-			add("  %s%s: %s", say.Plain(e.Rule), whenAndWhere(*e), say.Plain(e.Sentence()))
+			add("  %s%s: %s", format.Plain(e.Rule), whenAndWhere(*e), format.Plain(e.Sentence()))
 			for _, line := range e.Detail {
-				add("    %s", say.Plain(line))
+				add("    %s", format.Plain(line))
 			}
 			if e.Again != "" {
-				add("  try again: %s", say.Plain(e.Again))
+				add("  try again: %s", format.Plain(e.Again))
 			}
 		}
 	}
@@ -326,7 +326,7 @@ func passedRuns(t marks.TestScore) string {
 	if t.Runs == 0 {
 		return ""
 	}
-	return fmt.Sprintf(" (passed %d of %d %s)", t.Passed+t.Raced, t.Runs, say.Plural(t.Runs, "run"))
+	return fmt.Sprintf(" (passed %d of %d %s)", t.Passed+t.Raced, t.Runs, format.Plural(t.Runs, "run"))
 }
 
 // whenAndWhere returns the virtual time and the nodes of a failure, as far as they are known.

@@ -11,10 +11,9 @@ import (
 	"regexp"
 	"slices"
 
-	"distlabs/grader/decision"
-	"distlabs/grader/disk"
-	"distlabs/grader/internal/fileop"
+	"distlabs/grader/internal/disk"
 	"distlabs/grader/marks"
+	"distlabs/grader/review/record"
 	"distlabs/labrpc/trace"
 )
 
@@ -33,7 +32,7 @@ func takeTraces(all *marks.Grade, dir string) error {
 			}
 		}
 		if g.Other != nil {
-			folder += "/" + string(g.Other.Ground)
+			folder += "/" + string(g.Other.Base)
 		}
 	}
 	return writeStaffsDrawing(all, dir)
@@ -59,7 +58,7 @@ func takeTrace(e *marks.Evidence, dir, to string, code map[string][]byte) error 
 		if from == whole {
 			name = to + ".html"
 		}
-		data, err := ReadLeft(from)
+		data, err := disk.ReadUntrusted(from)
 		if err != nil || data == nil {
 			return "", err
 		}
@@ -99,8 +98,8 @@ func shareTrace(shown *marks.Grade, command, name, staff, student string) error 
 		return err
 	}
 	text := withCommand(useOwnDrawing(old, name), command)
-	redacted := decision.Redact(shown, text)
-	if err := fileop.ReplaceUnsynced(students, redacted); err != nil {
+	redacted := record.Redact(shown, text)
+	if err := disk.ReplaceUnsynced(students, redacted); err != nil {
 		return err
 	}
 	// If the diagram uses the current script, that script inserts the staff's own command.
@@ -112,7 +111,7 @@ func shareTrace(shown *marks.Grade, command, name, staff, student string) error 
 	if os.Link(students, link) != nil {
 		return nil // the file system has no hard links, so the staff keep their copy
 	}
-	return fileop.Rename(link, staffs)
+	return disk.Rename(link, staffs)
 }
 
 // replay matches the command in a diagram (package trace) that repeats the run. The diagram escapes this text
@@ -127,27 +126,4 @@ func withCommand(diagram []byte, command string) []byte {
 		diagram = slices.Concat(diagram[:at[0]], []byte(`"replay":`), text, diagram[at[1]:])
 	}
 	return diagram
-}
-
-// LeftName matches the names of the files left by a run that a report may show. It matches no source files.
-var LeftName = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9._-]*\.(html|txt|json|svg)$`)
-
-// maxRunFileBytes is the maximum size of such a file.
-const maxRunFileBytes = 64 << 20
-
-// ReadLeft reads a file that a run has left. It returns nil if the file is missing, is too large, or does not match
-// [LeftName]. The student's code could write to its folder, so ReadLeft neither follows links, which may lead to a
-// hidden test, nor reads devices.
-func ReadLeft(path string) ([]byte, error) {
-	if !LeftName.MatchString(filepath.Base(path)) {
-		return nil, nil
-	}
-	info, err := os.Lstat(path)
-	if disk.Missing(err) || err == nil && (!info.Mode().IsRegular() || info.Size() > maxRunFileBytes) {
-		return nil, nil
-	}
-	if err != nil {
-		return nil, err
-	}
-	return os.ReadFile(path)
 }

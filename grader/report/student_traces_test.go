@@ -9,7 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"distlabs/grader/handin/handintest"
+	"distlabs/grader/intake/intaketest"
 	"distlabs/grader/marks"
 	"distlabs/labrpc/trace"
 )
@@ -17,7 +17,7 @@ import (
 // A link in place of a file is not followed, because it may lead to a hidden test.
 func TestLinksOfARunAreNotFollowed(t *testing.T) {
 	dir, out := t.TempDir(), t.TempDir()
-	handintest.Write(t, dir, map[string]string{"hidden_test.go": "package secret", "good.html": "good"})
+	intaketest.Write(t, dir, map[string]string{"hidden_test.go": "package secret", "good.html": "good"})
 	for _, name := range []string{"trace.html", "history.html"} {
 		if err := os.Symlink(filepath.Join(dir, "hidden_test.go"), filepath.Join(dir, name)); err != nil {
 			t.Skipf("this system makes no links: %v", err)
@@ -98,7 +98,7 @@ func TestOneSentenceAboutAllTests(t *testing.T) {
 		"1 of 1 required test passed": grade(part(false, marks.Pass), part(true, marks.Fail)),
 		"1 of 1 test failed":          {Parts: []marks.PartScore{part(true, marks.Fail)}},
 		"unchanged stubs":             {Max: 2, AllStubs: true, Parts: failed},
-		"no test was run":             {Max: 2, Trouble: new(marks.Trouble), Parts: failed},
+		"no test was run":             {Max: 2, Rejection: new(marks.Rejection), Parts: failed},
 	} {
 		require.Equal(t, want, testsOf(g))
 	}

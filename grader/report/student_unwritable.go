@@ -8,16 +8,16 @@ import (
 	"path/filepath"
 	"strings"
 
-	"distlabs/grader/decision"
-	"distlabs/grader/internal/choose"
+	"distlabs/grader/internal/format"
 	"distlabs/grader/marks"
-	"distlabs/grader/say"
+	"distlabs/grader/marks/choose"
+	"distlabs/grader/review/record"
 )
 
 // withholdResult turns a result whose pages couldn't be written into that of an unreadable submission. It drops the
 // code and the runs, since either may be the cause, but keeps the students and the lateness for a later correction.
 func withholdResult(g *marks.Grade, cause error) {
-	decision.Apply(g, nil) // restores the points of the tests that were left out
+	record.ApplyOverrides(g, nil) // restores the points of the tests that were left out
 	g.Code = nil
 	g.Other = nil
 	for _, part := range g.Parts {
@@ -25,8 +25,8 @@ func withholdResult(g *marks.Grade, cause error) {
 			part.Tests[i] = marks.TestScore{Test: t.Test, Max: t.Max, Planned: t.Planned, Policy: t.Policy, Tells: t.Tells}
 		}
 	}
-	g.Trouble = &marks.Trouble{Cause: marks.CauseIngest, Kind: marks.ForStaff, Text: whyUnwritable(cause)}
-	g.BreakAll(g.Trouble.Text)
+	g.Rejection = &marks.Rejection{Cause: marks.CauseIngest, Kind: marks.ForStaff, Text: whyUnwritable(cause)}
+	g.BreakAll(g.Rejection.Text)
 	if _, err := json.Marshal(g.Choice); err != nil {
 		g.Choice = nil
 	}
@@ -45,5 +45,5 @@ func whyUnwritable(err error) string {
 				"the correct command", name, failed.Err)
 		}
 	}
-	return say.Plain("the report could not be written: " + why)
+	return format.Plain("the report could not be written: " + why)
 }

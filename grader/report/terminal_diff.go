@@ -7,11 +7,10 @@ import (
 	"slices"
 	"strings"
 
-	"distlabs/grader/decision"
-	"distlabs/grader/internal/record"
+	"distlabs/grader/internal/format"
 	"distlabs/grader/marks"
 	"distlabs/grader/people"
-	"distlabs/grader/say"
+	"distlabs/grader/review/record"
 )
 
 // A Diff holds the differences between the verdicts and points in two reports on a lab. It ignores the numbers of runs.
@@ -44,7 +43,7 @@ func DiffOf(lab string, old, now []*marks.Grade) *Diff {
 	for _, g := range now {
 		was := before[g]
 		if was == nil {
-			d.New = append(d.New, decision.NameOf(g))
+			d.New = append(d.New, record.NameOf(g))
 			continue
 		}
 		d.Students++
@@ -55,13 +54,13 @@ func DiffOf(lab string, old, now []*marks.Grade) *Diff {
 	still := slices.Collect(maps.Values(before))
 	for _, g := range old {
 		if !slices.Contains(still, g) {
-			d.Gone = append(d.Gone, decision.NameOf(g))
+			d.Gone = append(d.Gone, record.NameOf(g))
 		}
 	}
 	slices.Sort(d.Gone)
 	slices.Sort(d.New)
 	slices.SortFunc(d.Changed, func(a, b StudentDiff) int {
-		return strings.Compare(decision.NameOf(a.New), decision.NameOf(b.New))
+		return strings.Compare(record.NameOf(a.New), record.NameOf(b.New))
 	})
 	return d
 }
@@ -140,9 +139,9 @@ func (d *Diff) Write(w io.Writer) error {
 		case s.New.Points < s.Old.Points:
 			down++
 		}
-		name := say.Plain(decision.NameOf(s.New))
+		name := format.Plain(record.NameOf(s.New))
 		p("%-24s %3d, now %3d of %d points%s",
-			name, s.Old.Points, s.New.Points, s.New.Max, bonusIn(s.New)+withheld(s.New))
+			name, s.Old.Points, s.New.Points, s.New.Max, bonusIn(s.New)+marks.AndWithheld(s.New))
 		if was, is := s.Old.Commit, s.New.Commit; was != is && was != "" && is != "" {
 			p("    commit %.12s, now %.12s", was, is)
 		}
@@ -152,13 +151,13 @@ func (d *Diff) Write(w io.Writer) error {
 		}
 	}
 	for _, student := range d.Gone {
-		p("%-24s is only in the first report", say.Plain(student))
+		p("%-24s is only in the first report", format.Plain(student))
 	}
 	for _, student := range d.New {
-		p("%-24s is only in the second report", say.Plain(student))
+		p("%-24s is only in the second report", format.Plain(student))
 	}
 	p("%s: %d %s in both; %d with more points, %d with fewer, %d with the same total from different tests",
-		d.Lab, d.Students, say.Plural(d.Students, "student"), up, down, len(d.Changed)-up-down)
+		d.Lab, d.Students, format.Plural(d.Students, "student"), up, down, len(d.Changed)-up-down)
 	_, err := io.WriteString(w, b.String())
 	return err
 }

@@ -7,9 +7,10 @@ import (
 	"strings"
 	"text/tabwriter"
 
-	"distlabs/grader/decision"
+	"distlabs/grader/internal/format"
 	"distlabs/grader/marks"
-	"distlabs/grader/say"
+	"distlabs/grader/review"
+	"distlabs/grader/review/record"
 )
 
 // These limits keep the output of Scores to about a screen or two.
@@ -40,9 +41,9 @@ func Scores(grades []*marks.Grade) string {
 
 func writeStudents(grades []*marks.Grade, p printer) {
 	p("Student\t  Score\tLost\tCause")
-	for _, g := range byName(grades) {
-		points, most, _ := scoreParts(g)
-		start := fmt.Sprintf("%s\t%7s", say.Plain(decision.NameOf(g)), fmt.Sprintf("%d/%d", points, most))
+	for _, g := range review.ByName(grades) {
+		points, most, _ := marks.ScoreParts(g)
+		start := fmt.Sprintf("%s\t%7s", format.Plain(record.NameOf(g)), fmt.Sprintf("%d/%d", points, most))
 		if g.Max == 0 {
 			start += " bonus"
 		} else if g.Bonus() > 0 {
@@ -64,7 +65,7 @@ func writeStudents(grades []*marks.Grade, p printer) {
 
 // causeRows returns the last two columns of a student's rows.
 func causeRows(g *marks.Grade) (rows []string) {
-	add := func(lost, cause string) { rows = append(rows, fmt.Sprintf("%4s\t%s", lost, say.Plain(cause))) }
+	add := func(lost, cause string) { rows = append(rows, fmt.Sprintf("%4s\t%s", lost, format.Plain(cause))) }
 	var rest loss
 	others := 0
 	all := lossesOf(g)
@@ -81,18 +82,18 @@ func causeRows(g *marks.Grade) (rows []string) {
 		}
 	}
 	if others > 0 {
-		add(rest.column(), counted(others, "other cause"))
+		add(rest.column(), format.Counted(others, "other cause"))
 	}
-	if isClosed(g) {
+	if marks.IsClosed(g) {
 		add("", "submitted after the closing time")
-	} else if isLate(g) && g.Lateness.Points == 0 {
+	} else if marks.IsLate(g) && g.Lateness.Points == 0 {
 		add("", "submitted late, with no penalty")
 	}
 	if skipped := skippedBonus(g); skipped != "" {
 		add("", "("+skipped+")")
 	}
 	if g.Other != nil {
-		add("", fmt.Sprintf("(%s %s)", scoreOf(g.Other), g.Other.OnWhat()))
+		add("", fmt.Sprintf("(%s %s)", marks.ScoreOf(g.Other), g.Other.OnWhat()))
 	}
 	return rows
 }
@@ -110,9 +111,9 @@ func writeCommonCauses(grades []*marks.Grade, p printer) {
 	var causes []string
 	students := make(map[string]int) // by cause
 	full := 0
-	_, most, unit := scoreParts(grades[0])
+	_, most, unit := marks.ScoreParts(grades[0])
 	for _, g := range grades {
-		points, _, _ := scoreParts(g)
+		points, _, _ := marks.ScoreParts(g)
 		scores = append(scores, points)
 		if points >= most {
 			full++
@@ -121,7 +122,7 @@ func writeCommonCauses(grades []*marks.Grade, p printer) {
 			if l.isFreeRace {
 				continue
 			}
-			cause := say.Plain(l.label())
+			cause := format.Plain(l.label())
 			if students[cause]++; students[cause] == 1 {
 				causes = append(causes, cause)
 			}
@@ -139,7 +140,7 @@ func writeCommonCauses(grades []*marks.Grade, p printer) {
 		p("%11d\t%s", students[cause], cause)
 	}
 	if more := len(causes) - mostClassCauses; more > 0 {
-		p("\tand %s", counted(more, "other cause"))
+		p("\tand %s", format.Counted(more, "other cause"))
 	}
 }
 
@@ -158,10 +159,10 @@ func (r *Report) ReferenceResult() string {
 	})
 	switch {
 	case tests >= len(slices.Collect(r.Lab.Tests())):
-		return "The reference solution scored " + scoreOf(g) + "."
+		return "The reference solution scored " + marks.ScoreOf(g) + "."
 	case passed < tests:
 		return fmt.Sprintf("The reference solution passed only %d of the %s that this submission failed.",
-			passed, counted(tests, "test"))
+			passed, format.Counted(tests, "test"))
 	case tests == 1:
 		return "The reference solution passed the test that this submission failed."
 	}
@@ -170,66 +171,22 @@ func (r *Report) ReferenceResult() string {
 
 // OneLine summarizes a result in a line.
 func OneLine(g *marks.Grade) string {
-	points, most, unit := scoreParts(g)
-	line := fmt.Sprintf("%3d of %d %s%s", points, most, unit, andBonus(g))
-	if isLate(g) {
+	points, most, unit := marks.ScoreParts(g)
+	line := fmt.Sprintf("%3d of %d %s%s", points, most, unit, marks.AndBonus(g))
+	if marks.IsLate(g) {
 		line += ", late"
 		if g.Lateness.Points > 0 {
-			line += fmt.Sprintf(" (%s lost)", counted(g.Lateness.Points, "point"))
+			line += fmt.Sprintf(" (%s lost)", format.Counted(g.Lateness.Points, "point"))
 		}
 	}
 	if g.Other != nil {
-		other, _, _ := scoreParts(g.Other)
-		line += fmt.Sprintf(" %s (%d%s %s)", g.OnWhat(), other, andBonus(g.Other), g.Other.OnWhat())
+		other, _, _ := marks.ScoreParts(g.Other)
+		line += fmt.Sprintf(" %s (%d%s %s)", g.OnWhat(), other, marks.AndBonus(g.Other), g.Other.OnWhat())
 	}
 	for _, l := range lossesOf(g) {
 		if l.kind != lostToLateness {
-			line += "; " + say.Plain(l.summary(g))
+			line += "; " + format.Plain(l.summary(g))
 		}
 	}
 	return line
-}
-
-// scoreParts returns the points, the maximum and their unit. These are bonus points if only bonus parts were graded.
-func scoreParts(g *marks.Grade) (points, most int, unit string) {
-	if g.Max > 0 {
-		return g.Regular(), g.Max, "points"
-	}
-	return g.Points, g.MaxWithBonus(), "bonus points"
-}
-
-// scoreOf returns a phrase such as "82 of 100 points, plus 5 bonus".
-func scoreOf(g *marks.Grade) string {
-	points, most, unit := scoreParts(g)
-	return fmt.Sprintf("%d of %d %s%s", points, most, unit, andBonus(g))
-}
-
-// andBonus returns the bonus points for the end of a phrase with the other points.
-func andBonus(g *marks.Grade) string {
-	if g.Bonus() == 0 || g.Max == 0 {
-		return ""
-	}
-	return fmt.Sprintf(", plus %d bonus", g.Bonus())
-}
-
-// undecided returns why the grader could not decide about tests, once for each rule.
-func undecided(g *marks.Grade) (why []string) {
-	seen := make(map[string]bool)
-	g.EachTried(func(t marks.TestScore) {
-		for _, e := range t.Evidence {
-			if t.Withheld > 0 && e.Cause.Ours() && !seen[e.Rule] {
-				seen[e.Rule] = true
-				why = append(why, e.Text)
-			}
-		}
-	})
-	return why
-}
-
-// withheld returns the withheld points for the end of a phrase with the other points.
-func withheld(g *marks.Grade) string {
-	if g.Withheld == 0 {
-		return ""
-	}
-	return fmt.Sprintf(", %d withheld", g.Withheld)
 }

@@ -11,7 +11,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"distlabs/grader/internal/skipped"
+	"distlabs/grader/ci"
 )
 
 func init() {
@@ -54,10 +54,10 @@ func standIn(t *testing.T, script string) {
 func TestOlderBubblewrap(t *testing.T) {
 	installed, err := exec.LookPath("bwrap")
 	if err != nil {
-		skipped.Because(t, "bubblewrap is not installed")
+		ci.Skip(t, "bubblewrap is not installed")
 	}
 	if _, err := Find(t.Context(), "bubblewrap"); err != nil {
-		skipped.Because(t, "bubblewrap does not work here: %v", err)
+		ci.Skip(t, "bubblewrap does not work here: %v", err)
 	}
 	program, box, dir := boxOfOurs(t)
 	for version, lacks := range map[string]string{

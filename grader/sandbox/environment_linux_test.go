@@ -9,7 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"distlabs/grader/internal/skipped"
+	"distlabs/grader/ci"
 )
 
 func init() {
@@ -22,7 +22,7 @@ func TestTheLastValueOfAVariableCounts(t *testing.T) {
 		t.Run(tier, func(t *testing.T) {
 			s, err := Find(t.Context(), tier)
 			if err != nil {
-				skipped.Because(t, "this sandbox does not work here: %v", err)
+				ci.Skip(t, "this sandbox does not work here: %v", err)
 			}
 			program, box, dir := boxOfOurs(t)
 			cmd := exec.Command(program)

@@ -14,7 +14,8 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"distlabs/grader/internal/fileop"
+	"distlabs/grader/internal/disk"
+	"distlabs/grader/internal/fault"
 )
 
 // BecomeInside must be called first in main. The namespaces sandbox starts this program again as a helper. In
@@ -35,7 +36,7 @@ func BecomeInside() {
 	if err == nil {
 		err = syscall.Exec(c.Path, c.Args, c.Env)
 	}
-	fmt.Fprintf(os.Stderr, "%s%v\n", NotCreated, err)
+	fmt.Fprintf(os.Stderr, "%s%v\n", fault.NotCreated, err)
 	os.Exit(125)
 }
 
@@ -75,7 +76,7 @@ func (m *mounter) show(path string, flags uintptr) {
 		at := filepath.Join(newRoot, path)
 		if info.IsDir() {
 			err = os.MkdirAll(at, 0o755)
-		} else if err = os.MkdirAll(filepath.Dir(at), 0o755); err == nil && !fileop.IsTaken(at) {
+		} else if err = os.MkdirAll(filepath.Dir(at), 0o755); err == nil && !disk.IsTaken(at) {
 			err = os.WriteFile(at, nil, 0o644)
 		}
 		return errors.Join(err, unix.Mount(path, at, "", unix.MS_BIND|flags, ""))

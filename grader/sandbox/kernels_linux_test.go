@@ -16,7 +16,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"golang.org/x/sys/unix"
 
-	"distlabs/grader/internal/skipped"
+	"distlabs/grader/ci"
 )
 
 func init() {
@@ -120,7 +120,7 @@ func TestMaskedProc(t *testing.T) {
 	cmd.Stderr = &complaint
 	out, err := cmd.Output()
 	if errors.Is(err, unix.EPERM) {
-		skipped.Because(t, "this machine allows no user namespaces: %v", err)
+		ci.Skip(t, "this machine allows no user namespaces: %v", err)
 	}
 	require.NoError(t, err, complaint.String())
 	require.Equal(t, want, string(out), complaint.String())

@@ -13,7 +13,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"distlabs/grader/internal/skipped"
+	"distlabs/grader/ci"
 )
 
 // The tests start the test binary again. The variable SANDBOX_TEST_AS selects what it does then.
@@ -109,7 +109,7 @@ func TestTheSandboxedAreEndedToo(t *testing.T) {
 			t.Parallel() // it waits
 			s, err := Find(t.Context(), tier)
 			if err != nil {
-				skipped.Because(t, "this sandbox does not work here: %v", err)
+				ci.Skip(t, "this sandbox does not work here: %v", err)
 			}
 			sleeper, box, dir := boxOfOurs(t)
 			sleep := func() *exec.Cmd {
@@ -139,7 +139,7 @@ func TestProcessorTime(t *testing.T) {
 			if tier != "none" {
 				var err error
 				if s, err = Find(t.Context(), tier); err != nil {
-					skipped.Because(t, "this sandbox does not work here: %v", err)
+					ci.Skip(t, "this sandbox does not work here: %v", err)
 				}
 			}
 			program, box, dir := boxOfOurs(t)

@@ -38,9 +38,6 @@ type Sandbox interface {
 	Confine(cmd *exec.Cmd, box Box) (done func(), err error)
 }
 
-// NotCreated is the prefix of the message that the namespaces sandbox prints if it cannot be set up.
-const NotCreated = "the sandbox cannot be created: "
-
 // InWords returns the description of a sandbox in reports. s is nil if there is none.
 func InWords(s Sandbox) string {
 	if s == nil {

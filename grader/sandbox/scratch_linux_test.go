@@ -12,7 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"golang.org/x/sys/unix"
 
-	"distlabs/grader/internal/skipped"
+	"distlabs/grader/ci"
 )
 
 func init() {
@@ -66,7 +66,7 @@ func TestFolderWithoutPrograms(t *testing.T) {
 	}
 	out, err := cmd.Output()
 	if errors.Is(err, unix.EPERM) {
-		skipped.Because(t, "this machine allows no user namespaces: %v", err)
+		ci.Skip(t, "this machine allows no user namespaces: %v", err)
 	}
 	require.NoError(t, err)
 	require.Equal(t, other+"\ntrue\n", string(out))
@@ -74,9 +74,9 @@ func TestFolderWithoutPrograms(t *testing.T) {
 
 // If the grader runs as root, all users can enter the folder, unless there is no such one.
 func TestFolderOfRoot(t *testing.T) {
-	skipped.UnlessRoot(t)
+	ci.SkipUnlessRoot(t)
 	if !openToAll("/var/tmp") {
-		skipped.Because(t, "/var/tmp is closed")
+		ci.Skip(t, "/var/tmp is closed")
 	}
 	t.Setenv("TMPDIR", t.TempDir()) // other users cannot access it
 	dir, err := Scratch()

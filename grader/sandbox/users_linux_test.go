@@ -5,12 +5,12 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"distlabs/grader/internal/skipped"
+	"distlabs/grader/ci"
 )
 
 // Two boxes never have the same user, also if they belong to different graders on one machine.
 func TestAUserIsLentOnce(t *testing.T) {
-	skipped.UnlessRoot(t)
+	ci.SkipUnlessRoot(t)
 	first, done, err := lend(Box{Own: true})
 	require.NoError(t, err)
 	defer done()

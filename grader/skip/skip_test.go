@@ -12,10 +12,10 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"distlabs/grader/internal/editorial"
-	"distlabs/labrpc/cmd/support/attempt"
+	"distlabs/grader/ci"
 	"distlabs/labrpc/course"
 	"distlabs/labrpc/source"
+	"distlabs/labrpc/tool/attempt"
 )
 
 const (
@@ -69,7 +69,7 @@ func TestOnlyStubsAreUntouched(t *testing.T) {
 
 // Our stubs are untouched until any one of their functions is replaced with the reference's.
 func TestEachStubOfTheCourseIsRecognised(t *testing.T) {
-	editorial.Only(t) // somebody may be solving the labs in this checkout
+	ci.Editorial(t) // somebody may be solving the labs in this checkout
 	if testing.Short() {
 		t.Skip("reads the references")
 	}

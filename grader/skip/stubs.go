@@ -9,9 +9,9 @@ import (
 	"slices"
 	"strings"
 
-	"distlabs/labrpc/cmd/support/attempt"
 	"distlabs/labrpc/course"
 	"distlabs/labrpc/source"
+	"distlabs/labrpc/tool/attempt"
 )
 
 // untouched reports whether nobody has filled in a stub of a lab. root is the course's folder.

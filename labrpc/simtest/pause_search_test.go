@@ -7,9 +7,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"distlabs/labrpc"
-	"distlabs/labrpc/cmd/support/testrun"
 	"distlabs/labrpc/explore"
 	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/tool/testrun"
 )
 
 // pausing returns a process for a test in testdata/pitfalls in which goroutines stop.

@@ -8,8 +8,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"distlabs/labrpc/cmd/support/browsertest"
 	"distlabs/labrpc/stage"
+	"distlabs/labrpc/tool/browsertest"
 )
 
 // remarkOn defines a function that returns the remark on three servers. The first two have an entry of term 1, and the
@@ -97,7 +97,7 @@ window.keyframes = async () => {
 
 func TestPictureOfRaft(t *testing.T) {
 	b := browsertest.Open(t)
-	colours, err := os.ReadFile("../cmd/support/localpage/page/style.css")
+	colours, err := os.ReadFile("../tool/localpage/page/style.css")
 	require.NoError(t, err)
 	page := filepath.Join(t.TempDir(), "page.html")
 	html := fmt.Sprintf(`<!doctype html><html lang="en"><meta charset="utf-8"><title>Raft</title>

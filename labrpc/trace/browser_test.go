@@ -10,7 +10,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"distlabs/labrpc/cmd/support/browsertest"
+	"distlabs/labrpc/tool/browsertest"
 	"distlabs/labrpc/trace"
 )
 

@@ -3,7 +3,7 @@ package clocks_test
 import (
 	"testing"
 
-	clocks "distlabs/lab1-clocks"
+	"distlabs/lab1-clocks"
 	"distlabs/lab1-clocks/clocksapi"
 	"distlabs/lab1-clocks/clockstest"
 )

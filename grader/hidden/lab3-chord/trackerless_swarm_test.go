@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	chord "distlabs/lab3-chord"
+	"distlabs/lab3-chord"
 	"distlabs/lab3-chord/chordapi"
 	"distlabs/lab3-chord/chordtest"
 	"distlabs/lab3-chord/swarmtest"

@@ -13,9 +13,10 @@ import (
 	"strings"
 	"syscall"
 	"time"
-
-	"distlabs/grader/sandbox"
 )
+
+// NotCreated is the prefix of the message that the namespaces sandbox prints if it cannot be set up.
+const NotCreated = "the sandbox cannot be created: "
 
 type fault struct{ error }
 
@@ -82,7 +83,7 @@ func IsShortage(message string) bool { return shortage.MatchString(message) }
 // NeverStarted reports whether output is an error from one of the programs that set up a sandbox.
 func NeverStarted(output string) bool {
 	isFrom := func(prefix string) bool { return strings.HasPrefix(output, prefix) }
-	return slices.ContainsFunc([]string{"prlimit: ", "bwrap: ", sandbox.NotCreated}, isFrom)
+	return slices.ContainsFunc([]string{"prlimit: ", "bwrap: ", NotCreated}, isFrom)
 }
 
 // IsFromOutside reports whether a signal is one that a system without free memory sends, or a user who stops a service.

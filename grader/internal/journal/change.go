@@ -21,8 +21,7 @@ import (
 	"path/filepath"
 	"slices"
 
-	"distlabs/grader/disk"
-	"distlabs/grader/internal/fileop"
+	"distlabs/grader/internal/disk"
 )
 
 // Folder exists while a change is under way.
@@ -80,11 +79,11 @@ func (c *Change) MoveAside(paths ...string) error {
 		if c.covers(path) {
 			continue
 		}
-		for filepath.Dir(path) != "." && !fileop.IsTaken(c.path(filepath.Dir(path))) {
+		for filepath.Dir(path) != "." && !disk.IsTaken(c.path(filepath.Dir(path))) {
 			path = filepath.Dir(path) // undoing the change also removes new parents
 		}
 		c.isListed[path] = true
-		c.replaced = append(c.replaced, replacedPath{Path: path, New: !fileop.IsTaken(c.path(path))})
+		c.replaced = append(c.replaced, replacedPath{Path: path, New: !disk.IsTaken(c.path(path))})
 	}
 	if len(c.replaced) == first {
 		return nil
@@ -137,7 +136,7 @@ func (c *Change) commit(canRebuild func(string) bool) error {
 		for _, root := range []string{c.dir, c.path(pendingFolder)} {
 			err := walk(root, r.Path, func(path string, _ fs.DirEntry) {
 				if old, err := os.Lstat(c.Old(path)); err == nil {
-					fileop.KeepPermissions(old, filepath.Join(root, path))
+					disk.KeepPermissions(old, filepath.Join(root, path))
 				}
 				if !canRebuild(path) {
 					unsynced = append(unsynced, filepath.Join(root, path))
@@ -148,7 +147,7 @@ func (c *Change) commit(canRebuild func(string) bool) error {
 			}
 		}
 	}
-	if err := fileop.Sync(unsynced...); err != nil {
+	if err := disk.Sync(unsynced...); err != nil {
 		return err
 	}
 	return disk.WriteJSON(c.path(commitList), c.renames)
@@ -160,14 +159,14 @@ func (c *Change) renameAll(renames []rename) error {
 	var folders []string
 	for _, r := range renames {
 		folders = append(folders, slices.Concat(c.parentsOf(r.From), c.parentsOf(r.To))...)
-		if !fileop.IsTaken(c.path(r.From)) {
+		if !disk.IsTaken(c.path(r.From)) {
 			continue
 		}
-		if err := fileop.Rename(c.path(r.From), c.path(r.To)); err != nil {
+		if err := disk.Rename(c.path(r.From), c.path(r.To)); err != nil {
 			return err
 		}
 	}
-	return fileop.Sync(folders...)
+	return disk.Sync(folders...)
 }
 
 func (c *Change) path(name string) string { return filepath.Join(c.dir, name) }
@@ -183,7 +182,7 @@ func (c *Change) parentsOf(path string) (folders []string) {
 
 // walk visits start, if it exists, and everything below it. The paths are relative to root.
 func walk(root, start string, visit func(path string, e fs.DirEntry)) error {
-	if !fileop.IsTaken(filepath.Join(root, start)) {
+	if !disk.IsTaken(filepath.Join(root, start)) {
 		return nil
 	}
 	return filepath.WalkDir(filepath.Join(root, start), func(path string, e fs.DirEntry, err error) error {

@@ -7,8 +7,7 @@ import (
 	"path/filepath"
 	"regexp"
 
-	"distlabs/grader/disk"
-	"distlabs/grader/internal/fileop"
+	"distlabs/grader/internal/disk"
 	"distlabs/grader/internal/warning"
 )
 
@@ -24,12 +23,12 @@ func IsLeftover(path string) bool { return leftoverName.MatchString(filepath.Bas
 // file under a hidden name as long as a program has it open. Discard then renames the folder and prints a warning, and
 // the next [Lock] tries again.
 func Discard(path string) error {
-	removeErr := fileop.RemoveAll(path)
+	removeErr := disk.RemoveAll(path)
 	if removeErr == nil {
 		return nil
 	}
 	aside := disk.Unused(filepath.Join(filepath.Dir(path), leftover))
-	if err := fileop.Rename(path, aside); err != nil {
+	if err := disk.Rename(path, aside); err != nil {
 		return errors.Join(removeErr, err)
 	}
 	fmt.Fprintln(os.Stderr, warning.Leftovers.Textf("some old files couldn't be deleted (%v). They are now in %s, and the next "+
@@ -42,7 +41,7 @@ func RemoveLeftovers(dir string) error {
 	entries, err := os.ReadDir(dir)
 	for _, e := range entries {
 		if path := filepath.Join(dir, e.Name()); IsLeftover(path) {
-			if removeErr := fileop.RemoveSynced(path); removeErr != nil {
+			if removeErr := disk.RemoveSynced(path); removeErr != nil {
 				err = errors.Join(err, fmt.Errorf("cannot delete the old files in %s: %w", path, removeErr))
 			}
 		}

@@ -9,8 +9,7 @@ import (
 	"path/filepath"
 	"sync"
 
-	"distlabs/grader/disk"
-	"distlabs/grader/internal/fileop"
+	"distlabs/grader/internal/disk"
 	"distlabs/grader/internal/lock"
 )
 
@@ -79,7 +78,7 @@ func catchUp(dir string, l *lock.Lock) error {
 		_ = RemoveLeftovers(dir) // the staff have been warned about them
 		return Recover(dir)
 	}
-	if fileop.IsTaken(filepath.Join(dir, Folder)) {
+	if disk.IsTaken(filepath.Join(dir, Folder)) {
 		return fmt.Errorf("the grader can't recover from an interrupted command: %w", l.WriteErr)
 	}
 	return nil

@@ -6,8 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"distlabs/grader/disk"
-	"distlabs/grader/internal/fileop"
+	"distlabs/grader/internal/disk"
 )
 
 // The command died after it renamed the commit into place, so the commit may not be on the disk yet.
@@ -18,8 +17,8 @@ func TestRecoveryKeepsItsStepsInOrder(t *testing.T) {
 		commitList:        []byte(`[{"from": "_undo/pending/a", "to": "a"}]`),
 		"_undo/pending/a": []byte("new"),
 	}))
-	var ops []fileop.Op
-	defer fileop.Intercept(dir, func(op fileop.Op) error {
+	var ops []disk.Op
+	defer disk.Intercept(dir, func(op disk.Op) error {
 		ops = append(ops, op)
 		return nil
 	})()
@@ -27,12 +26,12 @@ func TestRecoveryKeepsItsStepsInOrder(t *testing.T) {
 	require.FileExists(t, filepath.Join(dir, "a"))
 
 	journal := filepath.Join(dir, Folder)
-	syncJournal := fileop.Op{Kind: fileop.Flush, Paths: []string{journal}}
+	syncJournal := disk.Op{Kind: disk.Flush, Paths: []string{journal}}
 	require.Equal(t, syncJournal, ops[0], "the commit must be durable before its first rename")
-	require.Equal(t, []fileop.Op{
-		{Kind: fileop.Remove, Path: filepath.Join(dir, undoList)},
+	require.Equal(t, []disk.Op{
+		{Kind: disk.Remove, Path: filepath.Join(dir, undoList)},
 		syncJournal,
-		{Kind: fileop.Remove, Path: journal},
-		{Kind: fileop.Flush, Paths: []string{dir}},
+		{Kind: disk.Remove, Path: journal},
+		{Kind: disk.Flush, Paths: []string{dir}},
 	}, ops[len(ops)-4:], "the undo list must be gone for good before the commit is removed")
 }

@@ -12,8 +12,7 @@ import (
 	"regexp"
 	"slices"
 
-	"distlabs/grader/disk"
-	"distlabs/grader/internal/fileop"
+	"distlabs/grader/internal/disk"
 )
 
 // A Location is stored along with a report's paths. It is zero in the reports of earlier versions.
@@ -47,7 +46,7 @@ func (l *Location) Update(dir string, paths []*string) {
 		now, isOwn := move.Follow(*path)
 		if now != *path {
 			own = append(own, now)
-			l.HasFollowed = l.HasFollowed || !fileop.IsBelow(l.Folder, now)
+			l.HasFollowed = l.HasFollowed || !disk.IsBelow(l.Folder, now)
 		}
 		if now != *path || !isOwn {
 			others = append(others, *path)

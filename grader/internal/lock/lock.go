@@ -16,7 +16,7 @@ import (
 	"syscall"
 	"time"
 
-	"distlabs/grader/internal/fileop"
+	"distlabs/grader/internal/disk"
 )
 
 // Name is the file that [Folder] locks. It stays in the folder afterwards.
@@ -57,10 +57,10 @@ func Folder(ctx context.Context, dir string, access Access, whileBusy func() err
 		return nil, err
 	}
 	path := filepath.Join(dir, Name)
-	isNew := !fileop.IsTaken(path)
+	isNew := !disk.IsTaken(path)
 	l.file, err = await(ctx, whileBusy, func() (*os.File, error) { return File(path) })
 	if isNew { // otherwise a visit by root or by another TA would lock out the folder's owner
-		fileop.ShareLikeFolder(path)
+		disk.ShareLikeFolder(path)
 	}
 	if IsDenied(err) {
 		l.WriteErr = fmt.Errorf("cannot change %s, because this account can't lock it: %w", dir, err)
@@ -100,14 +100,14 @@ func (l *Lock) RemoveFolder() error {
 	entries, err := os.ReadDir(l.dir)
 	for _, e := range entries {
 		if err == nil && e.Name() != Name {
-			err = fileop.RemoveAll(filepath.Join(l.dir, e.Name()))
+			err = disk.RemoveAll(filepath.Join(l.dir, e.Name()))
 		}
 	}
 	if err != nil {
 		return err
 	}
 	l.file.Close()
-	return fileop.RemoveSynced(l.dir)
+	return disk.RemoveSynced(l.dir)
 }
 
 // IsDenied reports whether an error comes from missing permissions or a read-only disk.
@@ -140,7 +140,7 @@ func await(ctx context.Context, whileBusy func() error, try func() (*os.File, er
 
 // open opens a file or folder, and locks it without waiting.
 func open(path string, flags, kind int) (*os.File, error) {
-	f, err := os.OpenFile(path, flags, fileop.FileMode)
+	f, err := os.OpenFile(path, flags, disk.FileMode)
 	if err != nil {
 		return nil, err
 	}

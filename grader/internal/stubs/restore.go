@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"distlabs/grader/say"
+	"distlabs/grader/internal/format"
 )
 
 // RestoreCommands returns the git commands that bring back the stubs in the course's folder root, without losing any
@@ -27,7 +27,7 @@ func RestoreCommands(ctx context.Context, root string, paths []string) (commands
 	for _, name := range paths {
 		isEdited := git("--no-optional-locks", "status", "--porcelain", "--untracked-files=normal", "--", name) != ""
 		if isEdited {
-			uncommitted = append(uncommitted, say.Quote(name))
+			uncommitted = append(uncommitted, format.Quote(name))
 		}
 		if committed := git.file("HEAD", name); isEdited && (len(committed) == 0 || IsStub(committed)) {
 			continue
@@ -61,14 +61,14 @@ func (git repository) undoCommand(name string) string {
 	cloned := slices.DeleteFunc(slices.Clone(all), func(commit string) bool { return slices.Contains(local, commit) })
 	for _, commit := range slices.Concat(cloned, local) {
 		if IsStub(git.file(commit, name)) {
-			return "git restore --source=" + commit[:12] + " " + say.Quote(name)
+			return "git restore --source=" + commit[:12] + " " + format.Quote(name)
 		}
 	}
 	if len(all) == 0 || path.Ext(name) != ".go" {
 		return ""
 	}
 	if isNewerThanLab := git("ls-tree", all[len(all)-1]+"^", "--", path.Dir(name)) != ""; isNewerThanLab {
-		return "git rm " + say.Quote(name)
+		return "git rm " + format.Quote(name)
 	}
 	return ""
 }

@@ -11,9 +11,9 @@ import (
 	"strings"
 	"time"
 
-	"distlabs/labrpc/cmd/support/computer"
 	"distlabs/labrpc/course"
 	"distlabs/labrpc/files"
+	"distlabs/labrpc/tool/computer"
 )
 
 // A source is the student's code of a lab.

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"distlabs/labrpc/cluster/control"
-	"distlabs/labrpc/cmd/support/localpage"
+	"distlabs/labrpc/tool/localpage"
 )
 
 // A controller executes the requests of clients. Its methods match the methods of [control.Client].

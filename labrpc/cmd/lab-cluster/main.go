@@ -39,8 +39,8 @@ import (
 
 	"distlabs/labrpc/cluster"
 	"distlabs/labrpc/cluster/control"
-	"distlabs/labrpc/cmd/support/computer"
 	"distlabs/labrpc/internal/browser"
+	"distlabs/labrpc/tool/computer"
 )
 
 func main() {

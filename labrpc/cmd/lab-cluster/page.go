@@ -10,7 +10,7 @@ import (
 
 	"distlabs/labrpc/cluster"
 	"distlabs/labrpc/cluster/control"
-	"distlabs/labrpc/cmd/support/localpage"
+	"distlabs/labrpc/tool/localpage"
 )
 
 //go:embed page

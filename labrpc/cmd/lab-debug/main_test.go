@@ -7,10 +7,10 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"distlabs/labrpc/cmd/support/testrun"
 	"distlabs/labrpc/explore"
 	"distlabs/labrpc/simtest"
 	"distlabs/labrpc/stack"
+	"distlabs/labrpc/tool/testrun"
 )
 
 // TestWithoutSteps is for the next test.

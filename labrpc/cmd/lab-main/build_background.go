@@ -6,8 +6,8 @@ import (
 	"path/filepath"
 	"slices"
 
-	"distlabs/labrpc/cmd/support/computer"
 	"distlabs/labrpc/files"
+	"distlabs/labrpc/tool/computer"
 )
 
 // backgroundLock is a file in out/bin. It is locked while a build runs in the background.

@@ -6,9 +6,8 @@ import (
 	"os/exec"
 	"sync"
 
-	"distlabs/labrpc/cmd/support/computer"
-	"distlabs/labrpc/cmd/support/goversion"
-	"distlabs/labrpc/internal/toolchain"
+	"distlabs/labrpc/tool/computer"
+	"distlabs/labrpc/tool/goversion"
 )
 
 // goCommand returns a go command that runs in the course's folder.
@@ -44,6 +43,6 @@ func (t *goTrial) warn(ctx context.Context, s session, l lab, race bool) {
 	defer computer.Compiling("a compatibility check for this Go version")()
 	err := compiler.Try(ctx, race)
 	if t.failed = errors.As(err, new(*goversion.Failure)); t.failed {
-		s.fail("warning: %v. Results may be wrong. %s\n", err, toolchain.HowToSwitch())
+		s.fail("warning: %v. Results may be wrong. %s\n", err, computer.HowToSwitch())
 	}
 }

@@ -7,9 +7,8 @@ import (
 	"regexp"
 	"strings"
 
-	"distlabs/labrpc/cmd/support/computer"
-	"distlabs/labrpc/internal/toolchain"
 	"distlabs/labrpc/source"
+	"distlabs/labrpc/tool/computer"
 )
 
 // newer matches a finding of go vet, with its file. With -stdversion, each is about something that is newer
@@ -28,7 +27,7 @@ func (l lab) checkVersion(ctx context.Context, overlay string) error {
 	out, err := run("list", "-overlay="+overlay, "-f", format, "./"+l.name)
 	versions := strings.Fields(out) // of the module, and all up to the installed one
 	if err != nil || len(versions) == 0 {
-		return toolchain.Explain(fmt.Errorf("determine the Go version: %w\n%s", err, out))
+		return computer.ExplainUntested(fmt.Errorf("determine the Go version: %w\n%s", err, out))
 	}
 	course := version.Lang(versions[0])
 	if version.Compare(course, versions[len(versions)-1]) >= 0 {

@@ -11,9 +11,8 @@ import (
 	"strconv"
 	"time"
 
-	"distlabs/labrpc/cmd/support/computer"
 	"distlabs/labrpc/internal/parent"
-	"distlabs/labrpc/internal/toolchain"
+	"distlabs/labrpc/tool/computer"
 )
 
 // start compiles and runs another program of the course, which runs schedules with the tests
@@ -80,7 +79,7 @@ func (l lab) program(ctx context.Context, name string) (path string, err error) 
 	defer computer.Compiling("the program " + name)()
 	cmd := l.goCommand(ctx, "build", "-o", path, "./labrpc/cmd/"+name)
 	if out, err := buildProgram(cmd, path); err != nil {
-		return "", toolchain.Explain(fmt.Errorf("compile %s: %w\n%s", name, err, out))
+		return "", computer.ExplainUntested(fmt.Errorf("compile %s: %w\n%s", name, err, out))
 	}
 	return path, nil
 }

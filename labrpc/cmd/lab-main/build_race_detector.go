@@ -10,8 +10,8 @@ import (
 	"runtime"
 	"strings"
 
-	"distlabs/labrpc/cmd/support/computer"
 	"distlabs/labrpc/course"
+	"distlabs/labrpc/tool/computer"
 )
 
 // A noDetector explains why the race detector is not available, and what to do.

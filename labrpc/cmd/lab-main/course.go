@@ -7,10 +7,10 @@ import (
 	"slices"
 	"strings"
 
-	"distlabs/labrpc/cmd/support/why"
 	"distlabs/labrpc/course"
 	"distlabs/labrpc/files"
 	"distlabs/labrpc/internal/project"
+	"distlabs/labrpc/tool/why"
 )
 
 // A lab is a folder of the course, or the student's own project.

@@ -9,9 +9,9 @@ import (
 	"slices"
 	"strings"
 
-	"distlabs/labrpc/cmd/support/attempt"
 	"distlabs/labrpc/course"
 	"distlabs/labrpc/source"
+	"distlabs/labrpc/tool/attempt"
 )
 
 // solutionFolders may contain a folder with the reference solution of each lab. A release hands them out in the first,

@@ -8,7 +8,7 @@ import (
 	"regexp"
 	"strings"
 
-	"distlabs/labrpc/cmd/support/attempt"
+	"distlabs/labrpc/tool/attempt"
 )
 
 // bonusRow matches a bonus part in the table of parts of a handout.

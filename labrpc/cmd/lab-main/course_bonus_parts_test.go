@@ -7,8 +7,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"distlabs/labrpc/cmd/support/attempt"
 	"distlabs/labrpc/course"
+	"distlabs/labrpc/tool/attempt"
 )
 
 // Each bonus part of the course is recognised in the stubs, and no part in the reference.

@@ -16,9 +16,9 @@ import (
 	"slices"
 	"strings"
 
-	"distlabs/labrpc/cmd/support/computer"
 	"distlabs/labrpc/course"
 	"distlabs/labrpc/source"
+	"distlabs/labrpc/tool/computer"
 )
 
 // The grader takes only the student's own files from a submission. Students may change the other files, for example to

@@ -8,8 +8,8 @@ import (
 	"slices"
 	"strings"
 
-	"distlabs/labrpc/cmd/support/attempt"
 	"distlabs/labrpc/course"
+	"distlabs/labrpc/tool/attempt"
 )
 
 // A choice holds the flags that select tests.

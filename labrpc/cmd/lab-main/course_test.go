@@ -5,7 +5,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"distlabs/labrpc/cmd/support/why"
+	"distlabs/labrpc/tool/why"
 )
 
 func TestHasPart(t *testing.T) {

@@ -11,10 +11,10 @@ import (
 	"strings"
 	"time"
 
-	"distlabs/labrpc/cmd/support/testrun"
 	"distlabs/labrpc/internal/project"
 	"distlabs/labrpc/internal/tried"
 	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/tool/testrun"
 )
 
 // exploreLab searches for a short run that violates a rule.

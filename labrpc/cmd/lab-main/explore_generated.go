@@ -9,8 +9,8 @@ import (
 	"strings"
 	"time"
 
-	"distlabs/labrpc/cmd/support/testrun"
 	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/tool/testrun"
 )
 
 // generatedPrefix begins the names of the tests that call [simtest.Generate].

@@ -8,8 +8,8 @@ import (
 	"slices"
 	"time"
 
-	"distlabs/labrpc/cmd/support/testrun"
 	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/tool/testrun"
 )
 
 // seedsPerSchedule is the number of seeds with which a schedule of the lab is run.

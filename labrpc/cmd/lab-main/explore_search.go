@@ -9,9 +9,9 @@ import (
 	"sync"
 	"time"
 
-	"distlabs/labrpc/cmd/support/testrun"
 	"distlabs/labrpc/explore"
 	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/tool/testrun"
 )
 
 // A search runs random schedules with the nodes of several tests, as many at the same time as

@@ -11,9 +11,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"distlabs/labrpc"
-	"distlabs/labrpc/cmd/support/testrun"
 	"distlabs/labrpc/explore"
 	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/tool/testrun"
 	"distlabs/labrpc/trace"
 )
 
@@ -68,9 +68,12 @@ const anyNumber = 1 << 30
 
 // The other tests explore these: the test binary starts itself.
 func TestThreeRequests(t *testing.T) { count(t, 3, 0) }
-func TestAnyRequests(t *testing.T)   { count(t, anyNumber, 0) }
+
+func TestAnyRequests(t *testing.T) { count(t, anyNumber, 0) }
+
 func TestThreeAfterAll(t *testing.T) { count(t, 3, 3) }
-func TestThreeNodes(t *testing.T)    { countWith(t, 3, anyNumber, 0) }
+
+func TestThreeNodes(t *testing.T) { countWith(t, 3, anyNumber, 0) }
 
 func TestTurns(t *testing.T) {
 	binary, err := os.Executable()

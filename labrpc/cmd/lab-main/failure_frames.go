@@ -6,11 +6,11 @@ import (
 	"slices"
 	"strings"
 
-	"distlabs/labrpc/cmd/support/testrun"
 	"distlabs/labrpc/course"
 	"distlabs/labrpc/internal/project"
 	"distlabs/labrpc/source"
 	"distlabs/labrpc/stack"
+	"distlabs/labrpc/tool/testrun"
 )
 
 // code returns the functions that recognise the student's and the course's frames in a stack.

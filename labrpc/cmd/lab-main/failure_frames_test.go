@@ -9,10 +9,10 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/stretchr/testify/require"
 
-	"distlabs/labrpc/cmd/support/testrun"
 	"distlabs/labrpc/lint"
 	"distlabs/labrpc/simtest"
 	"distlabs/labrpc/stack"
+	"distlabs/labrpc/tool/testrun"
 )
 
 var fakeLab = lab{name: "lab1-fake", root: filepath.FromSlash("/course"), dir: filepath.FromSlash("/course/lab1-fake")}

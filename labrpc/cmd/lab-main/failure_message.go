@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"distlabs/labrpc/cmd/support/testrun"
 	"distlabs/labrpc/internal/say"
 	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/tool/testrun"
 )
 
 // A message describes a failure, whether the run has recorded it or it was found in the output of the process.

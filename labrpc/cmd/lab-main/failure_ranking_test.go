@@ -8,11 +8,11 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"distlabs/labrpc/cmd/support/testrun"
 	"distlabs/labrpc/internal/project"
 	"distlabs/labrpc/lint"
 	"distlabs/labrpc/simtest"
 	"distlabs/labrpc/stack"
+	"distlabs/labrpc/tool/testrun"
 	"distlabs/labrpc/trace"
 )
 

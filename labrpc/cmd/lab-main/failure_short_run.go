@@ -6,8 +6,8 @@ import (
 	"path/filepath"
 	"strings"
 
-	"distlabs/labrpc/cmd/support/testrun"
 	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/tool/testrun"
 )
 
 // A test can add files to a failed run, such as the history of a key, and its message may refer to them. A short run has

@@ -10,8 +10,8 @@ import (
 	"strconv"
 	"time"
 
-	"distlabs/labrpc/cmd/support/why"
 	"distlabs/labrpc/course"
+	"distlabs/labrpc/tool/why"
 )
 
 // buildOptions are the flags for compiling tests.
@@ -112,8 +112,10 @@ func ignoreRunFlags(fs *flag.FlagSet) {
 // ignored is the [flag.Value] of a flag that has no effect: it discards its argument. The help omits only these flags.
 type ignored struct{ isBool bool }
 
-func (ignored) String() string     { return "" }
-func (ignored) Set(string) error   { return nil }
+func (ignored) String() string { return "" }
+
+func (ignored) Set(string) error { return nil }
+
 func (i ignored) IsBoolFlag() bool { return i.isBool }
 
 // compile finds a lab and compiles its tests.

@@ -8,10 +8,10 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"distlabs/labrpc/cmd/support/testrun"
-	"distlabs/labrpc/cmd/support/why"
 	"distlabs/labrpc/source"
 	"distlabs/labrpc/stack"
+	"distlabs/labrpc/tool/testrun"
+	"distlabs/labrpc/tool/why"
 )
 
 // memory is what a program prints that has used all memory.

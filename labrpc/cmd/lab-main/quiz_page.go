@@ -8,8 +8,8 @@ import (
 	"html/template"
 	"strings"
 
-	"distlabs/labrpc/cmd/support/quiz"
 	"distlabs/labrpc/files"
+	"distlabs/labrpc/tool/quiz"
 )
 
 //go:embed page/quiz.html

@@ -7,8 +7,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"distlabs/labrpc/cmd/support/browsertest"
-	"distlabs/labrpc/cmd/support/quiz"
+	"distlabs/labrpc/tool/browsertest"
+	"distlabs/labrpc/tool/quiz"
 )
 
 // A student answers with the keyboard. The answers remain when the page is loaded again.

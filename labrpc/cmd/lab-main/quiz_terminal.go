@@ -8,8 +8,8 @@ import (
 	"time"
 	"unicode/utf8"
 
-	"distlabs/labrpc/cmd/support/quiz"
-	"distlabs/labrpc/cmd/support/why"
+	"distlabs/labrpc/tool/quiz"
+	"distlabs/labrpc/tool/why"
 )
 
 // An examiner runs a quiz: it prints the questions and checks the answers.

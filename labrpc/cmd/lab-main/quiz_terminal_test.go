@@ -10,8 +10,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"distlabs/labrpc/cmd/support/quiz"
-	"distlabs/labrpc/cmd/support/why"
+	"distlabs/labrpc/tool/quiz"
+	"distlabs/labrpc/tool/why"
 )
 
 func question(id string, right int) quiz.Question {

@@ -7,10 +7,10 @@ import (
 	"slices"
 	"strings"
 
-	"distlabs/labrpc/cmd/support/testrun"
 	"distlabs/labrpc/files"
 	"distlabs/labrpc/simtest"
 	"distlabs/labrpc/stack"
+	"distlabs/labrpc/tool/testrun"
 )
 
 // An outcome is the result of one run of one test.

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"distlabs/labrpc/cmd/support/testrun"
 	"distlabs/labrpc/stack"
+	"distlabs/labrpc/tool/testrun"
 )
 
 // racesIn returns the data races that a process reported. A race in the student's own tests is the student's too, but

@@ -8,7 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"distlabs/labrpc/cmd/support/testrun"
+	"distlabs/labrpc/tool/testrun"
 )
 
 func TestOnlyRacesInTheProgramCostPoints(t *testing.T) {

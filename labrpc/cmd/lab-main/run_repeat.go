@@ -8,9 +8,9 @@ import (
 	"path/filepath"
 	"slices"
 
-	"distlabs/labrpc/cmd/support/testrun"
 	"distlabs/labrpc/files"
 	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/tool/testrun"
 )
 
 // repeat reproduces the failure that ended a process in which the job's test ran with several seeds. seen is that

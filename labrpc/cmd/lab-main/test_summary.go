@@ -6,10 +6,10 @@ import (
 	"slices"
 	"strings"
 
-	"distlabs/labrpc/cmd/support/attempt"
 	"distlabs/labrpc/course"
 	"distlabs/labrpc/internal/say"
 	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/tool/attempt"
 )
 
 // A summary contains the results of the steps of "lab test", for its last screen.

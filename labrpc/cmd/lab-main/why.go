@@ -7,8 +7,8 @@ import (
 	"sync"
 	"time"
 
-	"distlabs/labrpc/cmd/support/why"
 	"distlabs/labrpc/internal/screen"
+	"distlabs/labrpc/tool/why"
 )
 
 // whyLab shows what goes wrong without a line of the program.

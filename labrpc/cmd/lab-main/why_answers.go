@@ -7,8 +7,8 @@ import (
 	"sync"
 	"time"
 
-	"distlabs/labrpc/cmd/support/leaveout"
-	"distlabs/labrpc/cmd/support/why"
+	"distlabs/labrpc/tool/leaveout"
+	"distlabs/labrpc/tool/why"
 )
 
 const (

@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"distlabs/labrpc/cmd/support/why"
+	"distlabs/labrpc/tool/why"
 )
 
 // All answers share the time that the student gives, and it is real time.

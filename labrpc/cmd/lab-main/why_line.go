@@ -13,12 +13,12 @@ import (
 	"strings"
 	"time"
 
-	"distlabs/labrpc/cmd/support/leaveout"
-	"distlabs/labrpc/cmd/support/why"
 	"distlabs/labrpc/explore"
 	"distlabs/labrpc/files"
 	"distlabs/labrpc/internal/screen"
 	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/tool/leaveout"
+	"distlabs/labrpc/tool/why"
 )
 
 // line prints the answer for a line.

@@ -6,8 +6,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"distlabs/labrpc/cmd/support/why"
 	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/tool/why"
 )
 
 // What a heading announces follows it.

@@ -13,9 +13,9 @@ import (
 	"strings"
 	"time"
 
-	"distlabs/labrpc/cmd/support/leaveout"
-	"distlabs/labrpc/cmd/support/why"
 	"distlabs/labrpc/files"
+	"distlabs/labrpc/tool/leaveout"
+	"distlabs/labrpc/tool/why"
 )
 
 //go:embed page

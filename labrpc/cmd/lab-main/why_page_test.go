@@ -11,13 +11,13 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"distlabs/labrpc/cmd/support/browsertest"
-	"distlabs/labrpc/cmd/support/leaveout"
-	"distlabs/labrpc/cmd/support/testrun"
-	"distlabs/labrpc/cmd/support/why"
 	"distlabs/labrpc/files"
 	"distlabs/labrpc/simtest"
 	"distlabs/labrpc/source"
+	"distlabs/labrpc/tool/browsertest"
+	"distlabs/labrpc/tool/leaveout"
+	"distlabs/labrpc/tool/testrun"
+	"distlabs/labrpc/tool/why"
 )
 
 const votingProgram = `package votes
@@ -76,8 +76,10 @@ type noNodes struct{}
 func (noNodes) Ask(simtest.Request) (testrun.Response, error) {
 	return testrun.Response{}, testrun.ErrUnsupported
 }
+
 func (noNodes) Diagram() ([]byte, error) { return nil, errors.New("there is none") }
-func (noNodes) Stop()                    {}
+
+func (noNodes) Stop() {}
 
 func TestPageOfAnswers(t *testing.T) {
 	c := votes(t, nil)

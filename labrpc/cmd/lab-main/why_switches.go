@@ -7,10 +7,10 @@ import (
 	"os"
 	"path/filepath"
 
-	"distlabs/labrpc/cmd/support/leaveout"
-	"distlabs/labrpc/cmd/support/why"
 	"distlabs/labrpc/course"
 	"distlabs/labrpc/source"
+	"distlabs/labrpc/tool/leaveout"
+	"distlabs/labrpc/tool/why"
 )
 
 // A switched program is a student's program, compiled with a switch at each statement. "lab why" and "lab quiz"

@@ -7,8 +7,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"distlabs/labrpc/cmd/support/leaveout"
 	"distlabs/labrpc/source"
+	"distlabs/labrpc/tool/leaveout"
 )
 
 // The statement that a command leaves out is missing only in the processes that it starts for this.

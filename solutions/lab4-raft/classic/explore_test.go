@@ -10,10 +10,10 @@ import (
 	"distlabs/lab4-raft/raftapi"
 	"distlabs/lab4-raft/rafttest"
 	"distlabs/labrpc"
-	"distlabs/labrpc/cmd/support/testrun"
 	"distlabs/labrpc/explore"
 	"distlabs/labrpc/simtest"
-	raft "distlabs/solutions/lab4-raft/classic"
+	"distlabs/labrpc/tool/testrun"
+	"distlabs/solutions/lab4-raft/classic"
 )
 
 // The next test explores this one, which has a scripted server.

@@ -1,0 +1,104 @@
+package repotest
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+// levels orders the grader's folders. Besides its own packages, a folder may import only those of a lower level.
+var levels = map[string]int{
+	"internal":  0,
+	"commits":   1,
+	"people":    1,
+	"sandbox":   1,
+	"skip":      1,
+	"marks":     2,
+	"intake":    3,
+	"review":    4,
+	"runner":    4,
+	"report":    5,
+	"grading":   6,
+	"interview": 6,
+	"labcheck":  6,
+	"release":   6,
+	"ci":        7,
+	"cli":       7,
+}
+
+// whyNotImport returns the rule that forbids an import, or "". The paths are relative to the module.
+func whyNotImport(from, to string) string {
+	fromTop, fromFolder := folders(from)
+	toTop, toFolder := folders(to)
+	switch {
+	case toTop == "grader" && (fromTop == "labrpc" || fromTop == "labgob"):
+		return "students don't get the grader"
+	case fromTop == "labrpc" && toTop == "labrpc":
+		if isTool := func(folder string) bool { return folder == "cmd" || folder == "tool" }; isTool(toFolder) && !isTool(fromFolder) {
+			return "in labrpc, only cmd and tool import cmd or tool"
+		}
+	case fromTop == "grader" && toTop == "grader" && fromFolder != "" && fromFolder != toFolder:
+		if fromFolder == "report" && toFolder == "runner" {
+			return "a report is written from stored results, without running anything"
+		}
+		if levels[toFolder] >= levels[fromFolder] {
+			return "a folder imports only folders of a lower level"
+		}
+	}
+	return ""
+}
+
+// folders returns the first two elements of a path.
+func folders(path string) (top, second string) {
+	top, rest, _ := strings.Cut(path, "/")
+	second, _, _ = strings.Cut(rest, "/")
+	return top, second
+}
+
+// The rules don't apply to test files, or to the packages that only support tests.
+func TestImportsPointDown(t *testing.T) {
+	enterRepository(t)
+	t.Setenv("GOPROXY", "off") // only our own imports matter, so PostgreSQL's modules need not be downloaded
+	const format = `{{.ImportPath}} {{join .Imports " "}}`
+	listing := output(t, "go", "list", "-e", "-tags=servers", "-f", format, "./grader/...", "./labrpc/...", "./labgob/...")
+	require.Contains(t, listing, "distlabs/grader/review ")
+	for line := range strings.Lines(listing) {
+		fields := strings.Fields(line)
+		from, isOurs := strings.CutPrefix(fields[0], "distlabs/")
+		top, folder := folders(from)
+		if !isOurs || folder == "hidden" || top == "grader" && strings.HasSuffix(from, "test") {
+			continue
+		}
+		if top == "grader" && folder != "" {
+			assert.Contains(t, levels, folder, "give the new folder a level")
+		}
+		for _, imported := range fields[1:] {
+			if to, isOurs := strings.CutPrefix(imported, "distlabs/"); isOurs {
+				assert.Empty(t, whyNotImport(from, to), "%s imports %s", from, to)
+			}
+		}
+	}
+}
+
+func TestRulesOfImport(t *testing.T) {
+	for _, allowed := range [][2]string{
+		{"grader", "grader/cli"},
+		{"grader/report", "grader/review/record"},
+		{"grader/runner/batch", "grader/runner"},
+		{"grader/runner", "labrpc/tool/testrun"},
+		{"labrpc/cmd/lab", "labrpc/tool/computer"},
+	} {
+		assert.Empty(t, whyNotImport(allowed[0], allowed[1]), allowed)
+	}
+	for _, forbidden := range [][2]string{
+		{"grader/marks", "grader/intake"},
+		{"grader/review", "grader/runner"},
+		{"grader/report/handout", "grader/runner/store"},
+		{"labrpc/simtest", "labrpc/tool/computer"},
+		{"labrpc/tool/why", "grader/marks"},
+	} {
+		assert.NotEmpty(t, whyNotImport(forbidden[0], forbidden[1]), forbidden)
+	}
+}

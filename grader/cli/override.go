@@ -1,0 +1,386 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os/user"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/dustin/go-humanize/english"
+
+	"distlabs/grader/grading"
+	"distlabs/grader/internal/format"
+	"distlabs/grader/marks"
+	"distlabs/grader/review"
+	"distlabs/grader/review/doubt"
+	"distlabs/grader/review/record"
+	"distlabs/grader/runner"
+)
+
+type overrideCommand struct {
+	Report   string `short:"r" placeholder:"DIR" help:"The report (default: the only one in out that the command would change)."`
+	Reason   string `placeholder:"TEXT" help:"${reason}"`
+	By       string `placeholder:"NAME" help:"${by}"`
+	LeaveOut bool   `help:"With everybody: drop the test from the score."`
+	Undo     bool   `help:"Remove the override."`
+	Replace  bool   `help:"Without TEST: confirm the points for a student left out of the upload files."`
+	Zeros    string `placeholder:"ACTION" help:"Without TEST: replace or keep the zeros that Canvas may have entered itself."`
+	Roster   string `placeholder:"FILE" help:"${new_roster}"`
+	Student  string `arg:"" optional:"" help:"${student} Use everybody for the whole class."`
+	Test     string `arg:"" optional:"" help:"The test's name."`
+	Points   *int   `arg:"" optional:"" help:"The new points for the test. Omit this with everybody, which awards full points."`
+
+	isForAll bool       // Student selects all students with a submission
+	question doubt.Kind // what -replace everybody settles; "" for the first question about the whole class
+}
+
+func (*overrideCommand) Help() string {
+	return `The report shows the reason, and the override is kept when you grade again.
+
+    grader override ada TestInitialElection4A 1 -reason 'office hours'
+    grader override everybody TestInitialElection4A -reason 'test bug'
+
+If a student or team is called "everybody", write ./everybody to select only them.
+
+-leave-out lowers the maximum by the test's points, unless its part is worth a fixed number of points.
+
+If you pass only -roster, the command reads the new worksheet or gradebook and rewrites the upload files.`
+}
+
+// Run stores the decision, writes the report again, and prints the new points.
+func (o *overrideCommand) Run(ctx context.Context, course *runner.Course) error {
+	o.isForAll = o.Student == record.Everybody
+	if o.Student == record.NamedEverybody {
+		o.Student = record.Everybody
+	}
+	onlyRoster := o.Student == "" && o.Roster != "" && !o.Replace && !o.Undo && !o.LeaveOut
+	switch {
+	case o.Zeros != "":
+		if o.Zeros != "replace" && o.Zeros != "keep" || o.Test != "" || o.Replace || o.Undo || o.LeaveOut {
+			return errors.New("use -zeros replace or -zeros keep, optionally followed by one student")
+		}
+		if o.isForAll {
+			o.Student = ""
+		}
+		return changeReport(ctx, course, o.query(course), o.Roster, "override", o.decideZeros)
+	case onlyRoster:
+		return changeReport(ctx, course, o.query(course), o.Roster, "override", useRoster)
+	case o.Replace && (o.Student == "" || o.Test != "" && !o.isForAll || o.Points != nil || o.Undo || o.LeaveOut):
+		return errors.New("-replace takes only a student: grader override -replace STUDENT")
+	case o.Student == "":
+		return errors.New("the student is missing: grader override STUDENT TEST POINTS -reason REASON")
+	case !o.Replace && o.Test == "":
+		return errors.New("the test is missing: grader override STUDENT TEST POINTS -reason REASON")
+	}
+	if o.Replace && o.isForAll {
+		o.question = doubt.Kind(o.Test)
+		o.Student, o.Test = "", ""
+	}
+	return changeReport(ctx, course, o.query(course), o.Roster, "override", o.change)
+}
+
+// query selects the report that the command would change.
+func (o *overrideCommand) query(course *runner.Course) reportQuery {
+	query := reportQuery{named: o.Report, test: o.Test, student: o.Student}
+	query.narrow = func(all []*grading.Stored) []*grading.Stored {
+		if !o.isForAll {
+			all = preferReports(all, reportQuery{student: o.Student}.fits)
+		}
+		return preferReports(all, func(s *grading.Stored) bool { return !isSampleReport(s.State) })
+	}
+	query.applies = func(s *grading.Stored) bool { return o.applies(course, s) }
+	query.isFinal = o.Replace || o.Zeros != ""
+	return query
+}
+
+// applies reports whether the command could be meant for a report. It tries the decision in memory, and stores nothing.
+func (o *overrideCommand) applies(course *runner.Course, s *grading.Stored) bool {
+	if o.Roster != "" && s.UseRoster(o.Roster) != nil { // for example, another assignment's worksheet
+		return false
+	}
+	pages, err := s.Pages(course, s.Lab)
+	switch {
+	case err != nil:
+		return true // the report is damaged, so we can't tell
+	case o.Zeros != "":
+		_, err = pages.DecideZeros(s.Grades, o.Student, false)
+	case o.Replace && o.Student == "":
+		_, err = pages.ConfirmForClass(s.Grades, o.question)
+	case o.Replace:
+		_, err = pages.Replace(s.Grades, o.Student)
+		return !errors.Is(err, review.ErrNotLeftOut) // the student is held, even if -replace can't settle it
+	case o.Undo:
+		all, err := record.ReadOverrides(s.Out)
+		grade, unknown := s.Find(o.Student)
+		return err != nil || slices.ContainsFunc(all, func(old record.Override) bool {
+			isTheirs := old.Student == o.Student || unknown == nil && old.Of(grade)
+			return old.Test == o.Test && (isTheirs || old.Everybody && o.isForAll)
+		})
+	case o.Test != "" && !o.isForAll:
+		return reportQuery{student: o.Student}.fits(s)
+	}
+	return err == nil
+}
+
+// useRoster writes the report again with its added roster, and with the same decisions.
+func useRoster(stored *grading.Stored) error {
+	all, err := record.ReadOverrides(stored.Out)
+	if err != nil {
+		return err
+	}
+	pages, err := stored.Override(all, nil)
+	if err != nil {
+		return err
+	}
+	printLines(pages.News())
+	return nil
+}
+
+// change applies the command to the opened report.
+func (o *overrideCommand) change(stored *grading.Stored) (err error) {
+	o.Report = stored.Out
+	if o.Replace {
+		return o.replace(stored)
+	}
+	if o.Undo {
+		pages, err := stored.UndoOrphans(o.Student, o.Test)
+		if err != nil {
+			return err
+		}
+		if pages != nil {
+			fmt.Printf("removed the unused decision about %s for %s\n", o.Test, format.Plain(o.Student))
+			printLines(pages.News())
+			return nil
+		}
+	}
+	concerned := stored.Grades
+	grade := &marks.Grade{Student: record.Everybody}
+	if !o.isForAll {
+		if grade, err = stored.Find(o.Student); err != nil {
+			return err
+		}
+		concerned = []*marks.Grade{grade}
+	}
+	test, err := stored.Lab.Test(o.Test)
+	if err != nil {
+		return err
+	}
+	before, err := record.ReadOverrides(o.Report)
+	if err != nil {
+		return err
+	}
+	all, err := o.decide(before, grade, stored.Lab, test)
+	if err != nil {
+		return err
+	}
+	was := make([]affectedPoints, len(concerned))
+	for i, g := range concerned {
+		was[i] = affectedPointsOf(g, o.Test)
+	}
+	pages, err := stored.Override(all, concerned)
+	if err != nil {
+		return err
+	}
+	if o.isForAll {
+		fmt.Printf("%s, for everybody: the maximum is now %d points (was %d); ",
+			o.Test, pages.Lab.Points(), record.Counting(stored.Lab, before).Points())
+		o.printEffectOnAll(concerned, was, all)
+		printLines(pages.News(), o.notRun(pages.Lab, concerned))
+		return nil
+	}
+	if record.Absent(grade) {
+		record.ApplyToAbsent(grade, all)
+	}
+	o.printEffectOnOne(grade, test, was[0])
+	printLines(pages.News(grade), o.notRun(pages.Lab, concerned))
+	return nil
+}
+
+// printEffectOnOne prints the new points of a test and of the submission, and how they follow from the test's weight.
+func (o *overrideCommand) printEffectOnOne(g *marks.Grade, test marks.Test, was affectedPoints) {
+	now := affectedPointsOf(g, o.Test)
+	line := fmt.Sprintf("%s: %s earns %d of %d points (was %d); total %d %s (was %d)",
+		format.Plain(record.NameOf(g)), o.Test, now.earned, test.Points, was.earned,
+		now.total, format.Plural(now.total, "point"), was.total)
+	isOverridden := func(t marks.TestScore) bool { return t.Test == o.Test }
+	for _, part := range g.Parts {
+		if part.Scaled() && slices.ContainsFunc(part.Tests, isOverridden) {
+			line += ". " + part.Scaling()
+		}
+	}
+	fmt.Println(line)
+}
+
+// replace adds a student to the upload files. Without a student, it confirms the open question about the whole class.
+func (o *overrideCommand) replace(stored *grading.Stored) error {
+	if o.Student != "" {
+		pages, g, err := stored.Replace(o.Student)
+		if err == nil {
+			printLines(pages.News(g))
+		}
+		return err
+	}
+	pages, confirmed, err := stored.ConfirmForClass(o.question)
+	if err == nil {
+		printLines([]string{confirmed}, pages.News())
+	}
+	return err
+}
+
+// decideZeros settles the zeros that may come from Canvas's missing-submission policy.
+func (o *overrideCommand) decideZeros(stored *grading.Stored) error {
+	pages, n, err := stored.DecideZeros(o.Student, o.Zeros == "keep")
+	if err != nil {
+		return err
+	}
+	fmt.Printf("uploads will %s %d %s in Canvas\n", o.Zeros, n, format.Plural(n, "zero"))
+	printLines(pages.News())
+	return nil
+}
+
+// affectedPoints holds the numbers that an override can change: the test's points and the submission's total.
+type affectedPoints struct{ earned, total int }
+
+func affectedPointsOf(g *marks.Grade, test string) affectedPoints {
+	r := affectedPoints{total: g.Points}
+	if score, err := g.ScoreOf(test); err == nil {
+		r.earned = score.Points
+	}
+	return r
+}
+
+// notRun returns a line for each part that was not run because it needs the overridden test's part.
+func (o *overrideCommand) notRun(lab *marks.Lab, concerned []*marks.Grade) (lines []string) {
+	if len(concerned) == 0 {
+		return nil
+	}
+	hasTest := func(part string) bool { return strings.HasSuffix(o.Test, part) }
+	for _, part := range lab.Parts {
+		if slices.ContainsFunc(part.Needs, hasTest) && !concerned[0].WasRun(part.Name) {
+			line := fmt.Sprintf("part %s depends on this part and was not run: set the points for its tests too", part.Name)
+			lines = append(lines, line)
+		}
+	}
+	return lines
+}
+
+// decide returns the overrides after this command. The new override replaces an earlier one for the same test and
+// the same STUDENT argument. With -undo, the earlier one is only removed.
+func (o *overrideCommand) decide(
+	before []record.Override, grade *marks.Grade, lab *marks.Lab, test marks.Test,
+) ([]record.Override, error) {
+	all := slices.DeleteFunc(slices.Clone(before), func(old record.Override) bool {
+		if o.isForAll {
+			return old.Test == o.Test && old.Everybody
+		}
+		return old.Test == o.Test && old.Of(grade)
+	})
+	if o.Undo {
+		if len(all) == len(before) {
+			return nil, fmt.Errorf("there is no decision about %s for %s", o.Test, format.Plain(record.NameOf(grade)))
+		}
+		return all, nil
+	}
+	if err := o.check(before, lab, test.Points); err != nil {
+		return nil, err
+	}
+	made := record.Override{
+		Everybody: o.isForAll,
+		LeftOut:   o.LeaveOut,
+		Test:      o.Test,
+		Reason:    o.Reason,
+		By:        decidedBy(o.By),
+		When:      time.Now().UTC(),
+	}
+	if !o.isForAll {
+		made = made.For(grade)
+		made.Points = *o.Points
+		made.Max = test.Points
+	} else if !o.LeaveOut {
+		made.Points = test.Points
+	}
+	return append(all, made), nil
+}
+
+// check validates the arguments of a new override. most is the test's maximum.
+func (o *overrideCommand) check(before []record.Override, lab *marks.Lab, most int) error {
+	worth := worthInPart(record.Counting(lab, before), o.Test)
+	forOne := !o.isForAll
+	forAll := fmt.Sprintf("%s override -r %s everybody %s", format.Grader(), format.Quote(o.Report), o.Test)
+	isLeftOut := slices.ContainsFunc(before, func(old record.Override) bool { return old.LeftOut && old.Test == o.Test })
+	switch {
+	case o.LeaveOut && (forOne || o.Points != nil):
+		return fmt.Errorf("a test can only be left out for everybody: %s -leave-out -reason REASON", forAll)
+	case !forOne && o.Points != nil && *o.Points != most:
+		return fmt.Errorf("%d: everybody must get the full %d points for %s, because anything less would lower the "+
+			"grades of students who passed it; to drop the test instead, use -leave-out%s", *o.Points, most, o.Test, worth)
+	case forOne && o.Points == nil:
+		return fmt.Errorf("the points for %s are missing: grader override STUDENT TEST POINTS -reason REASON", o.Test)
+	case forOne && (*o.Points < 0 || *o.Points > most):
+		return fmt.Errorf("%d: the points for %s must be between 0 and %d%s", *o.Points, o.Test, most, worth)
+	case forOne && isLeftOut:
+		return fmt.Errorf("%s has been left out for everybody. Undo that decision first: %s -undo", o.Test, forAll)
+	case strings.TrimSpace(o.Reason) == "":
+		return errNoReason
+	}
+	return nil
+}
+
+// worthInPart returns a sentence to append to an error if a test's points are weights, because reports show what the
+// test costs in its part.
+func worthInPart(lab *marks.Lab, test string) string {
+	for _, part := range lab.Parts {
+		i := slices.IndexFunc(part.Tests, func(t marks.Test) bool { return t.Name == test && t.Points > 0 })
+		if i < 0 || !part.Scaled() {
+			continue
+		}
+		weight, about := part.Tests[i].Points, ""
+		if part.Points()*weight%part.Weights() != 0 {
+			about = "about "
+		}
+		return fmt.Sprintf(". A test's points are a weight within its part: this test's %d %s worth %s%d of the %d points "+
+			"for part %s", weight, english.PluralWord(weight, "is", "are"), about,
+			part.Points()-part.Earns(part.Weights()-weight), part.Points(), part.Name)
+	}
+	return ""
+}
+
+var errNoReason = errors.New("the reason is missing: add -reason (the student will see it)")
+
+// printEffectOnAll prints how many totals an override for everybody has changed, and the students whose own override
+// takes precedence.
+func (o *overrideCommand) printEffectOnAll(now []*marks.Grade, was []affectedPoints, all []record.Override) {
+	var more, fewer int
+	var own []string
+	for i, g := range now {
+		switch {
+		case g.Points > was[i].total:
+			more++
+		case g.Points < was[i].total:
+			fewer++
+		}
+		isOwn := func(d record.Override) bool { return d.Of(g) && d.Test == o.Test }
+		if !o.LeaveOut && !o.Undo && slices.ContainsFunc(all, isOwn) {
+			own = append(own, format.Plain(record.NameOf(g)))
+		}
+	}
+	fmt.Printf("submissions that gained points: %d; that lost points: %d\n", more, fewer)
+	if own != nil {
+		fmt.Printf("earlier decisions about this test still apply to %s; use -undo to remove them\n",
+			strings.Join(own, "; "))
+	}
+}
+
+// decidedBy returns the name of the person who decides: name, or the login if name is "".
+func decidedBy(name string) string {
+	if name != "" {
+		return name
+	}
+	if who, err := user.Current(); err == nil {
+		return who.Username
+	}
+	return "somebody"
+}

@@ -1,0 +1,5 @@
+//go:build !maketest
+
+package cli
+
+import _ "distlabs/grader/runner/store/postgres"

@@ -1,0 +1,64 @@
+package forget
+
+import (
+	"fmt"
+	"slices"
+
+	"distlabs/grader/internal/disk"
+	"distlabs/grader/internal/format"
+	"distlabs/grader/internal/locate"
+)
+
+// restrictToOwnPaths hides the paths that didn't move with a report from the later steps, because they may belong to the
+// original of a copy. It notes them for printUnreached, along with the paths that are gone.
+func (f *eraser) restrictToOwnPaths(reports []*storedReport) {
+	var own []string
+	for _, r := range reports {
+		if r.kept == nil {
+			continue
+		}
+		own = append(own, locate.Absolute(r.dir))
+		f.otherPaths = append(f.otherPaths, r.kept.Location.Others...)
+		paths := []*string{&r.kept.Roster, &r.kept.Extensions, (*string)(&r.kept.DB)}
+		for i := range r.kept.Paths {
+			paths = append(paths, &r.kept.Paths[i])
+		}
+		for _, path := range paths {
+			f.noteIfMissing(*path)
+			if r.kept.Location.Owns(*path) {
+				own = append(own, *path)
+			} else {
+				*path = ""
+			}
+		}
+		r.kept.Paths = slices.DeleteFunc(r.kept.Paths, func(path string) bool { return path == "" })
+	}
+	f.otherPaths = slices.DeleteFunc(f.otherPaths, func(path string) bool { return slices.Contains(own, path) })
+}
+
+// isOther reports whether a path is one that the reports used only before a move or copy.
+func (f *eraser) isOther(path string) bool {
+	return slices.ContainsFunc(f.otherPaths, func(other string) bool { return disk.Same(other, path) })
+}
+
+// noteIfMissing notes a path that a report names, unless it exists or an interrupted command has deleted it.
+func (f *eraser) noteIfMissing(path string) {
+	if path != "" && !disk.Exists(path) && !slices.Contains(f.plan.Paths, locate.Absolute(path)) {
+		f.missing = append(f.missing, locate.Absolute(path))
+	}
+}
+
+// printUnreached names the places that the staff have to check themselves.
+func (f *eraser) printUnreached() {
+	for _, path := range slices.Compact(slices.Sorted(slices.Values(f.otherPaths))) {
+		if disk.Exists(path) {
+			fmt.Printf("not changed: %s, which a report used before it was moved or copied. Delete any data about the "+
+				"student there separately\n", format.Plain(locate.Short(path)))
+		}
+	}
+	for _, path := range slices.Compact(slices.Sorted(slices.Values(f.missing))) {
+		fmt.Printf("not found: %s. If it has moved, delete any data about the student there yourself\n",
+			format.Plain(locate.Short(path)))
+	}
+	f.printSpared()
+}

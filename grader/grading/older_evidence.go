@@ -1,0 +1,64 @@
+package grading
+
+import (
+	"cmp"
+	"time"
+
+	"distlabs/grader/commits"
+	"distlabs/grader/internal/calendar"
+	"distlabs/grader/marks"
+	"distlabs/grader/marks/choose"
+)
+
+// derivedEvidence returns the evidence behind a grade in a report that doesn't store any.
+func (c *Class) derivedEvidence(earlier *marks.Grade) commits.Evidence {
+	was := c.earlier.Submissions[earlier.ID]
+	e := commits.Evidence{Head: earlier.Commit, ReadAt: calendar.Or(was.ReadAt, c.earlierTime)}
+	if choice := earlier.Choice; choice != nil {
+		e.Head = cmp.Or(choice.Head, choice.Newer.ID, choice.Candidates[len(choice.Candidates)-1].Commit.ID)
+		for _, d := range choose.OpenDoubts(earlier) {
+			if d.Kind == commits.Appeared || d.Kind == commits.Rewritten {
+				e.Earlier = append(e.Earlier, d)
+			} else if d.Kind == commits.Unmerged {
+				e.Unmerged = d.Detail
+			}
+		}
+	}
+	wasEmpty := earlier.Files == nil && earlier.Withheld == 0
+	wasForced := was.ByCommitFlag || earlier.Choice != nil && earlier.Choice.Rule == commits.Forced
+	deadline := was.Deadline.At.Add(c.Grace)
+	if c.earlier.BeforeDeadline && e.ReadAt.After(deadline) && e.Head == earlier.Commit {
+		e.ReadAt = deadline.Add(time.Second) // that grading showed only the last on-time commit
+	}
+	if wasForced || e.Head == "" && !wasEmpty {
+		e.ReadAt = time.Time{}
+	}
+	return e
+}
+
+// keepKeys makes an earlier confirmation cover the same doubts, although an older grader described them differently. It
+// doesn't if the points have changed, because the staff confirmed other points.
+func (r *repository) keepKeys(g *marks.Grade) {
+	if r.earlier == nil || r.earlier.Choice == nil || r.earlier.Points != g.Points {
+		return
+	}
+	was := r.earlier.Choice
+	for _, old := range choose.OpenDoubts(r.earlier) {
+		key := old.Key()
+		old.KnownAs = ""
+		if n := len(old.Instead); old.Files != "" && n > 0 { // that grader may have counted line endings as changes
+			old.Files = cmp.Or(r.versionAt(old.Instead[n-1].Commit.ID), old.Files)
+		}
+		known := r.graph.Ancestors(old.Commit.ID)
+		for i, d := range r.Doubts {
+			wasAsked := d.Key() == old.Key()
+			if was.Evidence == nil {
+				hasSameFiles := r.versionAt(d.Commit.ID) == r.versionAt(old.Commit.ID)
+				wasAsked = d.Instead != nil && d.Commit.ID != "" && (known[d.Commit.ID] || hasSameFiles)
+			}
+			if wasAsked && d.Key() != key && d.KnownAs == "" {
+				r.Doubts[i].KnownAs = key
+			}
+		}
+	}
+}

@@ -1,0 +1,116 @@
+package grading
+
+import (
+	"fmt"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"distlabs/grader/intake"
+	"distlabs/grader/intake/matching"
+	"distlabs/grader/internal/disk"
+	"distlabs/grader/internal/journal"
+	"distlabs/grader/marks"
+	"distlabs/grader/report"
+	"distlabs/grader/review/record"
+)
+
+// asideFolder returns a new folder to which the existing report in c.Out must be moved, or "" if it can be replaced. It
+// must be moved if it is about another lab, about parts that are not graded now, or possibly about other students.
+func (c *Class) asideFolder() string {
+	grades, err := record.ReadGrades(c.Out) // the grading replaces damaged cards
+	if err != nil && len(grades) == 0 {
+		grades, _ = record.ReadAll(c.Out)
+	}
+	kept, err := read(c.Out)
+	if disk.IsDamaged(err) && len(grades) > 0 {
+		kept.Lab, kept.When = grades[0].Lab, time.Now()
+	} else if err != nil {
+		return "" // there is no finished report
+	}
+	switch {
+	case c.succession == newTerm:
+	case isOther(kept, grades, c.Lab, slices.Concat(c.Sources, c.discarded)):
+		c.Continues = c.isPartOf(kept, grades)
+	case c.succession == possiblyNewTerm:
+		c.Continues = true
+	default:
+		return ""
+	}
+	return disk.Unused(filepath.Join(c.Out, kept.asideName()))
+}
+
+// asideName returns the name of the folder to which a later grading moves the report.
+func (k *State) asideName() string { return k.Lab + "-" + k.When.Format("2006-01-02-1504") }
+
+// IsBackupOf reports whether a grading has moved the report aside, and a later report on the same class covers all of
+// its parts and submissions.
+func (s *Stored) IsBackupOf(later *Stored) bool {
+	isMissing := func(g *marks.Grade) bool {
+		return !slices.ContainsFunc(later.Grades, func(o *marks.Grade) bool { return record.Key(o) == record.Key(g) })
+	}
+	return strings.HasPrefix(filepath.Base(s.Out), s.asideName()) && later.When.After(s.When) &&
+		!isOtherLab(s.State, s.Grades, later.Lab) && !slices.ContainsFunc(s.Grades, isMissing) &&
+		!record.CohortIn(s.Out, s.Dates).IsOtherThan(record.CohortIn(later.Out, later.Dates))
+}
+
+// startsAfresh reports whether the folder holds a report whose decisions don't apply to this grading.
+func (c *Class) startsAfresh() bool { return c.Aside != "" && !c.Continues }
+
+// moveOther moves the report of another class to its new folder. If it may be the same class, the new
+// report gets a copy of its decisions.
+func (c *Class) moveOther(change *journal.Change) error {
+	if c.Aside == "" {
+		return nil
+	}
+	if err := change.MoveAside(append(report.Files(), StateFile, DiffFile, Lists)...); err != nil {
+		return fmt.Errorf("cannot move aside the report on a different class or lab in %s: %w", c.Out, err)
+	}
+	change.KeepOld(".", filepath.Base(c.Aside))
+	if !c.Continues {
+		return nil
+	}
+	if uncorrected := change.Old(record.BeforeFolder); disk.Exists(uncorrected) {
+		if err := disk.CopyDir(uncorrected, filepath.Join(c.Out, record.BeforeFolder)); err != nil {
+			return err
+		}
+	}
+	return CopyRecord(c.course, change.Old("."), c.Out)
+}
+
+// isPartOf reports whether a report is about the same class, although the export lacks most of its submissions. That is
+// the case if the roster still lists their students.
+func (c *Class) isPartOf(kept *State, grades []*marks.Grade) bool {
+	if isOtherLab(kept, grades, c.Lab) || len(c.Roster.List().Rows) == 0 {
+		return false
+	}
+	m := matching.New(c.Roster.List().Rows, c.decisions, record.TeamsOf(grades))
+	left := m.Unmatched()
+	for _, s := range c.earlier.Join(c.Roster.List().Rows) { // their names may have changed
+		left = slices.DeleteFunc(left, func(i int) bool { return s != nil && s.Submission == record.Key(grades[i]) })
+	}
+	return 2*len(left) < len(grades) && !m.IsOtherAssignment()
+}
+
+// isOther reports whether a new grading would lose results of a report. A class stays the same if some
+// students leave it, but not if most of them are missing.
+func isOther(kept *State, grades []*marks.Grade, lab *marks.Lab, found []intake.Source) bool {
+	missing := 0
+	for _, g := range grades {
+		if !slices.ContainsFunc(found, func(h intake.Source) bool { return h.ID == g.ID || h.Student == g.Student }) {
+			missing++
+		}
+	}
+	return isOtherLab(kept, grades, lab) || 2*missing > len(grades)
+}
+
+// isOtherLab reports whether a report is about another lab, or contains parts that are not graded now.
+func isOtherLab(kept *State, grades []*marks.Grade, lab *marks.Lab) bool {
+	notGraded := func(old marks.PartScore) bool {
+		return !slices.ContainsFunc(lab.Parts, func(p marks.Part) bool { return p.Name == old.Name })
+	}
+	return kept.Lab != lab.Dir || slices.ContainsFunc(grades, func(g *marks.Grade) bool {
+		return slices.ContainsFunc(g.Parts, notGraded)
+	})
+}

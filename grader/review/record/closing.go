@@ -1,0 +1,61 @@
+package record
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"distlabs/grader/internal/calendar"
+	"distlabs/grader/internal/format"
+	"distlabs/grader/marks"
+)
+
+// A Closing is the time until which a student may submit.
+type Closing struct {
+	Student string
+	At      time.Time
+}
+
+// Closings lists a class's closing times, the earliest first.
+type Closings []Closing
+
+// Closings returns the closing time of each student with a deadline, and of each extension that hasn't been matched to a
+// student. If late work counts forever, the deadline with its grace period stands in for the closing time. r may be nil.
+func (r *Record) Closings(late marks.Late) (all Closings) {
+	if r == nil {
+		return nil
+	}
+	add := func(student string, deadline time.Time) {
+		if !deadline.IsZero() && deadline.Before(calendar.Unlimited) {
+			all = append(all, Closing{student, calendar.Closing(deadline, max(late.Until, late.Grace))})
+		}
+	}
+	for _, s := range r.Students {
+		add(s.Name, cmp.Or(r.Submissions[s.Submission].Deadline.At, s.Deadline.At))
+	}
+	for _, e := range r.Doubts.Extensions {
+		add(e.Student, e.Until)
+	}
+	slices.SortStableFunc(all, func(a, b Closing) int { return a.At.Compare(b.At) })
+	return all
+}
+
+// OpenAt says until when work is accepted, and whose extensions cause that. It returns "" if nobody can submit any more.
+func (all Closings) OpenAt(now time.Time) string {
+	if all == nil || !now.Before(all[len(all)-1].At) {
+		return ""
+	}
+	var extended []string
+	for _, c := range all {
+		if c.At.After(all[0].At) && now.Before(c.At) && !slices.Contains(extended, c.Student) {
+			extended = append(extended, c.Student)
+		}
+	}
+	text := "students can submit until " + format.Time(all[len(all)-1].At)
+	if extended != nil {
+		text += fmt.Sprintf(" (with the %s for %s)", format.Plural(len(extended), "extension"), format.Plain(strings.Join(extended, "; ")))
+	}
+	return text
+}

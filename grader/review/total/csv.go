@@ -1,0 +1,45 @@
+package total
+
+import (
+	"bytes"
+	"encoding/csv"
+	"io"
+	"math"
+	"strconv"
+
+	"distlabs/grader/internal/format"
+)
+
+// Write writes the rows as CSV. The cell of a value that is not known is empty. The columns with identifiers use the
+// same headings as a roster.
+func Write(w io.Writer, labs []Lab, rows []*Row) error {
+	head := []string{"student", "percent"}
+	for _, lab := range labs {
+		head = append(head, lab.Dir, lab.Dir+" max")
+	}
+	table := [][]string{append(head, "notes", "name", "sid", "login", "email", "canvas_id")}
+	for _, row := range rows {
+		cells := []string{format.Cell(row.Student), ""}
+		if row.Grade != nil {
+			cells[1] = strconv.FormatFloat(*row.Grade, 'f', 2, 64)
+		}
+		for i, lab := range labs {
+			points := ""
+			if row.Points[i] != nil {
+				points = strconv.FormatFloat(math.Round(*row.Points[i]*100)/100, 'f', -1, 64)
+			}
+			cells = append(cells, points, strconv.Itoa(lab.Max()))
+		}
+		p := row.Person
+		for _, text := range []string{row.Note(), p.Name, p.Number, p.Login, p.Email, p.Canvas} {
+			cells = append(cells, format.Cell(text))
+		}
+		table = append(table, cells)
+	}
+	return csv.NewWriter(w).WriteAll(table)
+}
+
+// IsOutput reports whether a file's text begins like one that [Write] has written.
+func IsOutput(text []byte) bool {
+	return bytes.HasPrefix(bytes.TrimPrefix(text, []byte("\ufeff")), []byte("student,percent,"))
+}

@@ -1,0 +1,166 @@
+// Package total calculates the course grade of each student from the reports of all labs.
+//
+// The grade is the weighted mean of the labs' percentages. A student who is missing in a report, or whose points there
+// are not final, gets no grade but a list of reasons. An excused lab does not count, and the weights of the other labs
+// are scaled.
+package total
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"distlabs/grader/people"
+	"distlabs/grader/review"
+)
+
+// A Report holds the results of some or all parts of a lab.
+type Report struct {
+	Dir      string // its folder
+	Max      int    // without bonus points
+	Students []review.Standing
+}
+
+// A Lab holds the reports of a lab. No two of them cover the same part.
+type Lab struct {
+	Dir     string
+	Share   float64 // of the course grade, in percent
+	Reports []Report
+}
+
+// Max returns the sum of the maximum points of the lab's reports, without bonus points.
+func (l *Lab) Max() (sum int) {
+	for _, r := range l.Reports {
+		sum += r.Max
+	}
+	return sum
+}
+
+// Options select how points count.
+type Options struct {
+	Limit         float64 // the largest percentage of a lab, before deductions; 0 is no limit
+	MissingIsZero bool    // a student who is certainly missing in a report has 0 points there
+	HasRoster     bool    // the command has read a roster; students who are not on it get no grade
+}
+
+// A Row holds the results of a student.
+type Row struct {
+	Student string
+	Person  people.Person
+	Points  []*float64 // by lab; an element is nil if the points are not known or the student is excused
+	Grade   *float64   // in percent; nil unless all points are known
+	Notes   []string   // why points are not known, or are 0
+	Apart   bool       // the student is not on the roster
+
+	standings map[string]review.Standing // by the folder of the report
+
+	listed, onRoster, submitted bool // in any of the standings
+}
+
+// Rows returns a row for each student who is in any report, sorted by name. Students who are not on the roster
+// come last.
+func Rows(labs []Lab, o Options) []*Row {
+	var rows []*Row
+	for _, lab := range labs {
+		for _, r := range lab.Reports {
+			rows = join(rows, r)
+		}
+	}
+	for _, row := range rows {
+		row.Apart = o.HasRoster && !row.onRoster
+		row.calculate(labs, rows, o)
+	}
+	slices.SortStableFunc(rows, func(a, b *Row) int {
+		if a.Apart != b.Apart {
+			if a.Apart {
+				return 1
+			}
+			return -1
+		}
+		return cmp.Compare(people.Fold(a.Student), people.Fold(b.Student))
+	})
+	return rows
+}
+
+// A score holds the points of a student in a lab.
+type score struct {
+	known    bool
+	points   float64 // after the deductions
+	deducted float64
+	max      int // of the reports in which the student is not excused
+}
+
+// percent returns the percentage of the lab. The limit applies before the deductions, so that bonus points beyond it do
+// not cancel them.
+func (s score) percent(limit float64) float64 {
+	of := func(points float64) float64 { return 100 * points / float64(s.max) }
+	if limit > 0 && of(s.points+s.deducted) > limit {
+		return max(0, limit-of(s.deducted))
+	}
+	return of(s.points)
+}
+
+// calculate sets the points, the grade and the notes. rows holds the rows of all students.
+func (row *Row) calculate(labs []Lab, rows []*Row, o Options) {
+	if row.Apart {
+		row.Notes = append(row.Notes, "not on the roster")
+	}
+	known := !row.Apart
+	sum, shares := 0.0, 0.0
+	for _, lab := range labs {
+		s := row.scoreIn(&lab, rows, o)
+		known = known && s.known
+		if !s.known || s.max == 0 {
+			row.Points = append(row.Points, nil)
+			continue
+		}
+		row.Points = append(row.Points, &s.points)
+		sum += lab.Share * s.percent(o.Limit)
+		shares += lab.Share
+	}
+	if known && shares > 0 {
+		row.Grade = new(sum / shares)
+	}
+}
+
+// scoreIn returns the points of a lab, and adds the notes about it.
+func (row *Row) scoreIn(lab *Lab, rows []*Row, o Options) score {
+	total := score{known: true}
+	for _, r := range lab.Reports {
+		note := func(text string) { row.Notes = append(row.Notes, fmt.Sprintf("%s (%s): %s", lab.Dir, r.Dir, text)) }
+		s, found := row.standings[r.Dir]
+		if s.Excused {
+			note("excused, so it does not count")
+			continue
+		}
+		total.max += r.Max
+		switch {
+		case s.Open != "":
+			note(s.Open)
+			total.known = false
+		case found && !s.Missing:
+			total.points += *cmp.Or(s.ByHand, new(float64(s.Points)))
+			total.deducted += float64(s.Deducted)
+			if s.Note != "" {
+				note(s.Note)
+			}
+		default:
+			doubt := row.doubt(rows, r.Dir)
+			switch {
+			case doubt != "":
+				note("no submission, but " + doubt)
+				total.known = false
+			case (o.MissingIsZero || r.Max == 0) && !row.Apart: // nobody has to submit bonus parts
+				note("no submission, which counts as 0")
+			default:
+				note("no submission")
+				total.known = false
+			}
+		}
+	}
+	return total
+}
+
+// Note returns all notes as one line.
+func (row *Row) Note() string { return strings.Join(row.Notes, "; ") }

@@ -1,0 +1,12 @@
+package runner
+
+import "golang.org/x/sys/unix"
+
+// systemMemory returns the bytes of physical memory, or 0 if they are unknown.
+func systemMemory() int64 {
+	bytes, err := unix.SysctlUint64("hw.memsize")
+	if err != nil {
+		return 0
+	}
+	return int64(bytes)
+}

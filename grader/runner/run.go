@@ -1,0 +1,197 @@
+package runner
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"hash/maphash"
+	"io"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strconv"
+	"strings"
+
+	"distlabs/grader/marks"
+	"distlabs/grader/sandbox"
+	"distlabs/labrpc/attest"
+	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/stack"
+)
+
+// An Ending describes how a test process ended and what it reported.
+type Ending struct {
+	sandbox.Process
+	Statement attest.Statement  // the results that the process reported over its pipe
+	Forged    string            // why the statement cannot be trusted, or ""
+	Records   []*simtest.Result // decoded from Statement
+	Lacked    string            // describes a resource that the run needed and this computer lacks, or is ""
+
+	binary string // the path of the program
+}
+
+// over reports whether all tests of the process ended.
+func (p *Ending) over() bool { return p.Statement.Ended && p.Statement.Status == p.Exit }
+
+// patience is the factor by which a process may exceed its real-time limit, because a busy computer may give
+// it little processor time. A run in virtual time measures its own processor time and stops itself earlier.
+const patience = 4
+
+// outOfMemory is the signal with which the kernel ends a process if there is no memory
+// left. That is never the submission's failure; see earlyExit.
+const outOfMemory = "killed"
+
+// RunOnce runs one test in a process of its own. It keeps the files of the run's failures. If the run
+// cannot be executed, the verdict is Broken. RunOnce returns an error only if ctx is done.
+func (c *Course) RunOnce(ctx context.Context, bin *Binary, test marks.Test, shot marks.RunConfig) (marks.Outcome, error) {
+	run := marks.Run{Test: test, RunConfig: shot}
+	dir := bin.leaves(run)
+	p, err := c.Execute(ctx, bin, []marks.Run{run}, dir, nil)
+	if ctx.Err() != nil {
+		return marks.Outcome{Test: test.Name, RunConfig: shot}, context.Cause(ctx)
+	}
+	if err != nil {
+		o := marks.Outcome{Test: test.Name, RunConfig: shot}
+		o.Break("could not run the test: " + c.Shorten(err.Error()))
+		return o, nil
+	}
+	o := c.Check(run, bin.Lab, p)
+	if o.Verdict == marks.Broken && p.Signal == outOfMemory {
+		f := &o.Failures[0]
+		f.Cause = marks.CauseUndecided // more attempts would only take time
+		f.Rule = "Memory"
+		f.Why = stack.Explain("fatal error: out of memory").Why
+	}
+	if o.Verdict == marks.Broken && shot.RealTime && p.Killed != "" {
+		f := &o.Failures[0]
+		f.Cause = marks.CauseUndecided // the program or the load of the computer may have caused it
+		f.Rule = "Timeout"
+		if p.Killed == sandbox.Memory {
+			f.Rule = "Memory"
+		}
+	}
+	if o.Verdict == marks.Pass && !keptFiles(&o) {
+		_ = os.RemoveAll(dir) // else it is removed with the binary
+	}
+	return o, nil
+}
+
+// leaves returns the folder for the files of a run.
+func (bin *Binary) leaves(run marks.Run) string {
+	return fmt.Sprintf("%s-%s-%x", cmp.Or(bin.Files, bin.Path), run.Test.Name, maphash.Comparable(folderKey, run.Seed))
+}
+
+// folderKey hides the seed in the name of a run's folder, which every account can see on the run's command line.
+var folderKey = maphash.MakeSeed()
+
+// Execute starts one process for one or more runs and waits for it. The process reads input, which may be
+// nil, and leaves its files in dir. The arguments in further follow the arguments that select the runs.
+func (c *Course) Execute(
+	ctx context.Context, bin *Binary, runs []marks.Run, dir string, input io.Reader, further ...string,
+) (*Ending, error) {
+	temp := filepath.Join(dir, "tmp")
+	if err := os.RemoveAll(dir); err != nil {
+		return nil, err
+	}
+	if err := os.MkdirAll(temp, 0o755); err != nil {
+		return nil, err
+	}
+	limits := bin.Lab.Limits
+	args, seeds := selectRuns(runs)
+	args = append(args,
+		"-test.paniconexit0", "-test.timeout=0", "-test.artifacts", "-test.outputdir="+dir, "-test.v",
+		fmt.Sprintf("-sim.realtime=%t", runs[0].RealTime),
+		fmt.Sprintf("-sim.budget=real=%v", limits.Real*3/4))
+	if bin.Pause {
+		args = append(args, "-sim.pauses")
+	}
+	if len(runs) > 1 {
+		args = append(args, "-sim.row="+filepath.Join(dir, "row.jsonl"))
+		args = append(args, fmt.Sprintf("-test.failfast=%t", runs[0].Lost == nil))
+		limits.Real = groupTime
+	} else {
+		limits.Real *= patience
+	}
+	cmd := exec.Command(bin.Path, append(args, further...)...)
+	cmd.Stdin = input
+	if c.Sandbox == nil {
+		cmd.Dir = bin.Dir
+	}
+	// The student's code does not inherit the grader's environment. Without atexit_sleep_ms=0 each run under
+	// the race detector would sleep for 1 s.
+	cmd.Env = append([]string{
+		"HOME=" + temp, "TMPDIR=" + temp, "PATH=/nonexistent", "GOTRACEBACK=all", simtest.ByLab + "=1",
+		simtest.SeedVariable + "=" + seeds,
+		fmt.Sprintf("GOMAXPROCS=%d", runs[0].Processors),
+		"GORACE=atexit_sleep_ms=0 exitcode=66 halt_on_error=0",
+	}, bin.Env...)
+	l, err := listen(cmd)
+	if err != nil {
+		return nil, err
+	}
+	lowered := lessMemory(&limits, ThisMachine())
+	if !runs[0].Race && limits.Memory > 0 {
+		// With fewer garbage collections, a plain run takes a tenth less time. They become frequent
+		// again before the process reaches its limit. A run under the race detector gains nothing.
+		cmd.Env = append(cmd.Env, "GOGC=300", fmt.Sprintf("GOMEMLIMIT=%d", limits.Memory/4*3))
+	}
+	ended, err := sandbox.RunIn(ctx, c.Sandbox, cmd, bin.boxOf(dir), limits, dir)
+	p := &Ending{binary: bin.Path}
+	p.Statement, p.Forged = l.end()
+	if err == nil {
+		err = sandbox.Sweep(dir)
+	}
+	if err != nil {
+		return nil, err
+	}
+	p.Process = *ended
+	if lowered && p.Killed == sandbox.Memory {
+		p.Killed = ""
+		p.Signal = outOfMemory
+		p.Lacked = fmt.Sprintf(
+			"the run used more than %d MB of memory, which is all this computer or container can spare",
+			limits.Memory>>20)
+	}
+	p.Records, err = recordsOf(p.Statement, dir)
+	return p, err
+}
+
+// selectRuns returns the arguments that select tests, and the value of [simtest.SeedVariable].
+func selectRuns(runs []marks.Run) (args []string, selected string) {
+	var tests []string
+	seeds := make(map[string][]string)
+	count := 0
+	for _, r := range runs {
+		name := r.Test.Name
+		if seeds[name] == nil {
+			tests = append(tests, name)
+		}
+		seeds[name] = append(seeds[name], strconv.FormatUint(r.Seed, 10))
+		count = max(count, len(seeds[name]))
+	}
+	selected = seeds[tests[0]][0]
+	if len(runs) > 1 {
+		var each []string
+		for _, name := range tests {
+			each = append(each, name+"="+strings.Join(seeds[name], ","))
+		}
+		selected = strings.Join(each, ",")
+	}
+	return []string{
+		"-test.run=^(" + strings.Join(tests, "|") + ")$",
+		fmt.Sprintf("-test.count=%d", count),
+	}, selected
+}
+
+// lessMemory lowers the memory limit of a run to the memory that is available on this computer, and reports
+// whether it did so. The grader then kills a run that needs more. Otherwise the kernel would do so, and might
+// kill the grader too.
+func lessMemory(limits *sandbox.Limits, here Machine) bool {
+	largest := here.Largest()
+	fits := limits.Memory > 0 && limits.Memory <= largest
+	if largest == 0 || fits {
+		return false
+	}
+	limits.Memory = largest
+	return true
+}

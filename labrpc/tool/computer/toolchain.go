@@ -1,0 +1,58 @@
+// Package toolchain lists the tested versions of Go, and tells students how to switch to one.
+//
+// The program lab needs this advice when the rest of the course doesn't compile, so the package imports little.
+package computer
+
+import (
+	"fmt"
+	"os"
+	"os/exec"
+	"slices"
+	"strings"
+)
+
+// Tested lists the versions with which CI runs all tests, the oldest first. CI reads them from this line.
+var Tested = []string{"go1.26.8", "go1.27.3"}
+
+// Newest returns the newest tested version.
+func Newest() string { return Tested[len(Tested)-1] }
+
+// IsTested reports whether a version, as go env prints it, is a patch release of a tested one. A release candidate is
+// not, and neither is a Go with experiments ("go1.26.1-X:jsonv2").
+func IsTested(version string) bool {
+	return !strings.Contains(version, "X:") && slices.ContainsFunc(Tested, func(tested string) bool {
+		return strings.HasPrefix(version, tested[:strings.LastIndexByte(tested, '.')+1])
+	})
+}
+
+// Untested returns the version of the go command in the PATH if the course has not been tested with it. It returns ""
+// if the version is tested or unknown. env holds additional environment variables for the command.
+func Untested(env ...string) string {
+	cmd := exec.Command("go", "env", "GOVERSION")
+	cmd.Env = append(cmd.Environ(), env...)
+	out, err := cmd.Output()
+	if version := strings.TrimSpace(string(out)); err == nil && !IsTested(version) {
+		return version
+	}
+	return ""
+}
+
+// HowToSwitch returns the instructions for switching to the newest tested version, and back.
+func HowToSwitch() string {
+	first := ""
+	if os.Getenv("GOTOOLCHAIN") != "" { // conda sets it, and it overrides go env -w
+		first = "unset the environment variable GOTOOLCHAIN, and then "
+	}
+	return "To switch to a tested version, " + first + "run:\n    go env -w GOTOOLCHAIN=" + Newest() +
+		"\nTo undo this after the course, or if the download fails, run:\n    go env -w GOTOOLCHAIN=auto"
+}
+
+// ExplainUntested adds advice to the error of a build or a tool if the version of Go is untested. Otherwise it returns err.
+func ExplainUntested(err error) error {
+	version := Untested()
+	if version == "" {
+		return err
+	}
+	return fmt.Errorf("%w\nThis course has not been tested with %s, which may be the cause. %s",
+		err, version, HowToSwitch())
+}

@@ -1,0 +1,76 @@
+package testrun_test
+
+import (
+	"fmt"
+	"os"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"distlabs/labrpc/stack"
+	"distlabs/labrpc/switches"
+	"distlabs/labrpc/tool/testrun"
+)
+
+// here returns the binary of these tests.
+func here(t *testing.T) testrun.Binary {
+	path, err := os.Executable()
+	require.NoError(t, err)
+	return testrun.Binary{Path: path}
+}
+
+// A process for which no time is left does not start.
+func TestNoTimeLeft(t *testing.T) {
+	for _, limit := range []time.Duration{-time.Second, 0, 1} {
+		tests := testrun.Tests{Tests: []string{"TestThatIsSkipped"}, Limit: limit, Reach: true}
+		r, err := here(t).Test(t.Context(), tests)
+		require.NoError(t, err)
+		require.True(t, r.Slow)
+		require.Equal(t, stack.Timeout, r.Death(testrun.Code{}).Rule)
+	}
+}
+
+// child has the name of what a test does in a process that another test has started.
+const child = "DISTLABS_TESTRUN"
+
+// TestChild is for the next tests.
+func TestChild(t *testing.T) {
+	switch os.Getenv(child) {
+	case "prints":
+		for range 100_000 {
+			fmt.Println(strings.Repeat("x", 100))
+		}
+		fmt.Println("the end")
+	case "loses":
+		require.NoError(t, os.Remove(os.Getenv(switches.Reached)))
+	}
+}
+
+func runChild(t *testing.T, what string, tests testrun.Tests) (*testrun.Record, error) {
+	t.Setenv(child, what)
+	tests.Tests, tests.Limit = []string{"TestChild"}, time.Minute
+	return here(t).Test(t.Context(), tests)
+}
+
+// The beginning and the end of a long output remain.
+func TestLongOutput(t *testing.T) {
+	r, err := runChild(t, "prints", testrun.Tests{})
+	require.NoError(t, err)
+	require.Less(t, len(r.Output), 4<<20)
+	require.Regexp(t, `^=== RUN   TestChild\nxxx`, r.Output)
+	require.Contains(t, r.Output, " bytes omitted ")
+	require.Regexp(t, `\nthe end\n--- PASS: TestChild .*\nPASS\n$`, r.Output)
+	require.Nil(t, r.Death(testrun.Code{}))
+}
+
+// If it is unknown which statements the tests have reached, this is an error, and not the answer that they have
+// reached none.
+func TestUnknownStatements(t *testing.T) {
+	_, err := runChild(t, "loses", testrun.Tests{Reach: true})
+	require.ErrorIs(t, err, os.ErrNotExist)
+	r, err := runChild(t, "", testrun.Tests{Reach: true})
+	require.NoError(t, err)
+	require.Empty(t, r.Reached)
+}

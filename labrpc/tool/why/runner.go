@@ -1,0 +1,74 @@
+package why
+
+import (
+	"cmp"
+	"context"
+	"time"
+
+	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/tool/testrun"
+)
+
+// A Runner runs the tests of a student's program that was compiled with a switch at each statement. [Local] is for
+// the student's own computer. The grader implements another one, which uses the sandbox.
+type Runner interface {
+	// Test runs some tests in one process.
+	Test(context.Context, testrun.Tests) (testrun.Record, error)
+
+	// Start returns a process that runs schedules with the nodes of a test, without these statements.
+	// The caller must stop it.
+	Start(test string, without []int) Nodes
+}
+
+// Nodes are the nodes of a test, which can follow schedules. A [testrun.Process] implements it.
+type Nodes interface {
+	Ask(simtest.Request) (testrun.Response, error)
+	Diagram() ([]byte, error) // returns the diagram of the last run
+	Stop()
+}
+
+// Local runs the tests on this computer.
+type Local struct {
+	Binary string // the test binary
+	Racy   string // the same with the race detector; "" if there is none
+	Dir    string // the folder of the lab
+	Slow   int    // see [Engine.Slow]
+}
+
+// longest is the longest time for a request. The limits of its runs end it much earlier, unless the machine is
+// very busy.
+const longest = 20 * time.Second
+
+// The limits of a run that follows a schedule, and of one that may be slow.
+const (
+	budget     = "real=1s,events=50000"
+	slowBudget = "real=5s"
+)
+
+// Start implements [Runner].
+func (l Local) Start(test string, without []int) Nodes {
+	return &testrun.Process{
+		Test:   test,
+		Binary: l.Binary,
+		Dir:    l.Dir,
+		Env:    []string{testrun.Without(without)},
+		Budget: budget,
+		Limit:  longest * time.Duration(cmp.Or(l.Slow, slow)) / slow,
+	}
+}
+
+// Test implements [Runner]. With the whole program, it also records the statements that are reached. This takes
+// time, and orders goroutines.
+func (l Local) Test(ctx context.Context, t testrun.Tests) (testrun.Record, error) {
+	t.Reach = t.Without == nil && !t.Race
+	t.Budget = cmp.Or(t.Budget, slowBudget)
+	r, err := l.tests().Test(ctx, t)
+	if err != nil {
+		return testrun.Record{}, err
+	}
+	return *r, nil
+}
+
+func (l Local) tests() testrun.Binary {
+	return testrun.Binary{Path: l.Binary, Racy: l.Racy, Dir: l.Dir}
+}
