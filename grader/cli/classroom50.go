@@ -178,6 +178,6 @@ func writeClassroom50(dir string, made *release.Release, plan *classroom50Plan) 
 	return errors.Join(
 		disk.WriteJSON(planFile, plan),
 		disk.ReplaceAll(filepath.Join(dir, "course"), made.Files),
-		disk.Replace(filepath.Join(dir, "autograder.py"), classroom50Script),
+		disk.Replace(filepath.Join(dir, "autograder.py"), disk.FileMode, disk.Text(classroom50Script)),
 	)
 }

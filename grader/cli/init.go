@@ -102,7 +102,7 @@ func writeNew(c *runner.Course, name string, text []byte, mode fs.FileMode, advi
 	if disk.IsTaken(path) {
 		return nil
 	}
-	if err := errors.Join(disk.RemoveUnfinished(path), disk.ReplaceMode(path, mode, disk.Text(text))); err != nil {
+	if err := errors.Join(disk.RemoveUnfinished(path), disk.Replace(path, mode, disk.Text(text))); err != nil {
 		return err
 	}
 	fmt.Printf("wrote %s. %s.\n", path, advice)

@@ -137,7 +137,7 @@ func (r *regradeCommand) compare(ctx context.Context, old *grading.State) error 
 	}
 	fmt.Println("\ndifferences:")
 	file := filepath.Join(r.New, grading.DiffFile)
-	return errors.Join(diff.Write(os.Stdout), disk.RemoveUnfinished(file), disk.ReplaceMode(file, disk.FileMode, diff.Write))
+	return errors.Join(diff.Write(os.Stdout), disk.RemoveUnfinished(file), disk.Replace(file, disk.FileMode, diff.Write))
 }
 
 // link stores the new report's path in the old report.

@@ -107,7 +107,7 @@ func (r *releaseCommand) Run(ctx context.Context, course *runner.Course) error {
 	}
 	archive := release.ArchiveOf(r.Out)
 	pack := func(w io.Writer) error { return made.Files.WriteArchive(w, "distlabs") }
-	if err := disk.ReplaceMode(archive, 0o666, pack); err != nil {
+	if err := disk.Replace(archive, 0o666, pack); err != nil {
 		return err
 	}
 	fmt.Printf("release: %s and %s: %d files, harness %s, from commit %.12s\n",

@@ -39,7 +39,7 @@ func (s *sampleCommand) Run(course *runner.Course, scratch scratchFolder) error 
 	switch {
 	case !locate.HasFiles(s.Dir):
 		note := []byte("This is a sample class, so grader total leaves out its report.\n")
-		err = disk.Replace(filepath.Join(s.Dir, sampleMarker), note)
+		err = disk.Replace(filepath.Join(s.Dir, sampleMarker), disk.FileMode, disk.Text(note))
 	case !isSampleClass([]string{s.Dir}): // the folder may also hold real submissions
 		err = s.checkReplaceable(course, lab, scratch.path)
 	}

@@ -29,7 +29,7 @@ func (c *Class) copy(own intake.Source, files []string, to string, by *record.Co
 	if err != nil {
 		return err
 	}
-	theStubs, err := c.course.Stubs(c.Lab)
+	stubFiles, err := c.course.Stubs(c.Lab)
 	if err != nil {
 		return err
 	}
@@ -43,8 +43,8 @@ func (c *Class) copy(own intake.Source, files []string, to string, by *record.Co
 		if decoded := disk.DecodeAny(text); source.PackageName(text) == "" && source.PackageName(decoded) != "" {
 			text = decoded // some editors on Windows save UTF-16
 		}
-		name := c.nameFor(file, text, work, theStubs)
-		if len(files) > 1 && all[name] != nil && theStubs[name] != nil && stubs.Untouched(text, theStubs[name]) {
+		name := c.nameFor(file, text, work, stubFiles)
+		if len(files) > 1 && all[name] != nil && stubFiles[name] != nil && stubs.Untouched(text, stubFiles[name]) {
 			continue // it came along with a whole folder, and must not replace the student's work
 		}
 		if slices.Contains(by.Files, name) {

@@ -43,7 +43,7 @@ func readListFile(path string) (listFile, error) {
 }
 
 func (l listFile) write(path string) error {
-	return errors.Join(disk.CreateMode(path, disk.FileMode, disk.Text(l.text)), os.Chtimes(path, l.saved, l.saved))
+	return errors.Join(disk.Create(path, disk.Text(l.text)), os.Chtimes(path, l.saved, l.saved))
 }
 
 // ListCopies returns the paths of the copies of the lists in a report.

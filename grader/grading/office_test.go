@@ -38,10 +38,10 @@ func newOffice(t *testing.T, files ...string) *office {
 }
 
 // gradeClass grades all submissions with -complete. The roster and the deadline may be "".
-func (o *office) gradeClass(roster, theDeadline string) *Class {
+func (o *office) gradeClass(roster, due string) *Class {
 	options := Options{Lab: o.lab.Dir, Runs: 1, Jobs: 1, Out: o.out, Complete: true}
 	options.Paths = []string{filepath.Join(o.dir, "export")}
-	options.Dates = deadline.Dates{Deadline: theDeadline, Zone: "Europe/Berlin"}
+	options.Dates = deadline.Dates{Deadline: due, Zone: "Europe/Berlin"}
 	if roster != "" {
 		options.Roster = o.write("class.csv", roster, time.Now())
 	}

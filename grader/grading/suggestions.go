@@ -39,7 +39,7 @@ func (c *Class) propose() error {
 	if err := c.keepEdits(file); err != nil {
 		return err
 	}
-	return disk.Replace(file, text)
+	return disk.Replace(file, disk.FileMode, disk.Text(text))
 }
 
 // isStaffsFile reports whether a file exists, and can't be a copy of the roster with suggestions.

@@ -98,9 +98,9 @@ func (c *Class) isBlank(h intake.Source, lab *marks.Lab) bool {
 }
 
 // areUntouched reports whether every file is still its stub.
-func areUntouched(files, theStubs map[string][]byte) bool {
+func areUntouched(files, stubFiles map[string][]byte) bool {
 	for name, text := range files {
-		if !stubs.Untouched(text, theStubs[name]) {
+		if !stubs.Untouched(text, stubFiles[name]) {
 			return false
 		}
 	}

@@ -107,11 +107,11 @@ var fromTheCourse = regexp.MustCompile(`(^|/)(reference|out/.+)/lab\d+-[^/]+/`)
 
 // versionsOf returns the files outside the labs' folders that are changed versions of stubs: their names by
 // their folders.
-func (t *Tree) versionsOf(theStubs map[string][]byte) map[string][]string {
+func (t *Tree) versionsOf(stubFiles map[string][]byte) map[string][]string {
 	wanted := make(map[*file]bool)
 	for name, f := range t.files {
 		isElsewhere := t.Labs[path.Dir(name)] == "" && !fromTheCourse.MatchString(name)
-		if theStubs[path.Base(name)] != nil && isElsewhere && len(wanted) < maxGoFiles {
+		if stubFiles[path.Base(name)] != nil && isElsewhere && len(wanted) < maxGoFiles {
 			wanted[f] = true
 		}
 	}
@@ -124,7 +124,7 @@ func (t *Tree) versionsOf(theStubs map[string][]byte) map[string][]string {
 		if err != nil || !wanted[t.files[name]] {
 			continue
 		}
-		stub := theStubs[path.Base(name)]
+		stub := stubFiles[path.Base(name)]
 		if !stubs.Untouched(text, stub) && source.PackageName(text) == source.PackageName(stub) {
 			found[path.Dir(name)] = append(found[path.Dir(name)], path.Base(name))
 		}

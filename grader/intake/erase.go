@@ -45,7 +45,7 @@ func (h Source) eraseZipped() error {
 	if err := disk.RemoveUnfinished(h.Path); err != nil {
 		return err
 	}
-	return disk.ReplaceMode(h.Path, disk.FileMode, func(w io.Writer) error {
+	return disk.Replace(h.Path, disk.FileMode, func(w io.Writer) error {
 		to := zip.NewWriter(w)
 		for _, f := range from.File {
 			name := zippedName(f)

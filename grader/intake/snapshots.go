@@ -82,9 +82,9 @@ func (g *git) changes(graph commits.Graph, pathspec []string) (found map[string]
 
 // blobs describes files by their object names. It has to read them, because a stub from another release has different
 // comments. If it can't read a file, it only recognises an exact copy of a stub.
-func (g *git) blobs(ids []string, theStubs [][]byte) (map[string]blob, error) {
+func (g *git) blobs(ids []string, stubFiles [][]byte) (map[string]blob, error) {
 	found := make(map[string]blob)
-	for _, stub := range theStubs {
+	for _, stub := range stubFiles {
 		withCRLF := bytes.ReplaceAll(withLF(stub), []byte("\n"), []byte("\r\n"))
 		for _, text := range [][]byte{withLF(stub), withCRLF, pointerTo(stub)} {
 			found[blobID(text, ids[0])] = blob{isStub: true}
@@ -113,7 +113,7 @@ func (g *git) blobs(ids []string, theStubs [][]byte) (map[string]blob, error) {
 			left -= len(stored)
 		}
 		b.pkg = source.PackageName(text)
-		b.isStub = slices.ContainsFunc(theStubs, func(stub []byte) bool { return stubs.Untouched(text, stub) })
+		b.isStub = slices.ContainsFunc(stubFiles, func(stub []byte) bool { return stubs.Untouched(text, stub) })
 		b.isExcluded = source.Excluded("any.go", text) != ""
 		found[wanted[i].id] = b
 		return nil

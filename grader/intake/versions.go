@@ -169,9 +169,9 @@ func (t *Tree) areVersions(a, b string) bool {
 }
 
 // dropOne leaves out the older one of two versions.
-func (t *Tree) dropOne(a, b string, theStubs [][]byte) error {
+func (t *Tree) dropOne(a, b string, stubFiles [][]byte) error {
 	isStub := func(name string) bool {
-		return slices.ContainsFunc(theStubs, func(stub []byte) bool { return stubs.Untouched(t.Go[name], stub) })
+		return slices.ContainsFunc(stubFiles, func(stub []byte) bool { return stubs.Untouched(t.Go[name], stub) })
 	}
 	drop := func(dropsA bool, why string) (older, newer string) {
 		older, newer = b, a

@@ -76,7 +76,7 @@ func (t Tree) emptyFolder(dir string, out io.Writer) error {
 			return err
 		}
 	}
-	if err := disk.CreateMode(marker, 0o644, disk.Text(nil)); err != nil {
+	if err := disk.Create(marker, disk.Text(nil)); err != nil {
 		return err
 	}
 	entries, err := os.ReadDir(dir)
@@ -105,7 +105,7 @@ func (t Tree) keepEdits(dir string, out io.Writer) error {
 		if err != nil || bytes.Equal(text, t[name]) || bytes.Contains(sums, sumOf(name, text)) {
 			return err
 		}
-		return disk.Replace(filepath.Join(to, name), text)
+		return disk.Replace(filepath.Join(to, name), disk.FileMode, disk.Text(text))
 	})
 	if err == nil && disk.Exists(to) {
 		fmt.Fprintf(out, "some files in %s may have been edited, so they were copied to %s\n", dir, to)

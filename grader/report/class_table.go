@@ -362,5 +362,5 @@ func (v *ClassView) writeScript(file string) error {
 	if err != nil {
 		return err
 	}
-	return disk.Replace(file, fmt.Appendf(nil, "%s\nshowNeighbours(%s);\n", code, table))
+	return disk.Replace(file, disk.FileMode, disk.Text(fmt.Appendf(nil, "%s\nshowNeighbours(%s);\n", code, table)))
 }

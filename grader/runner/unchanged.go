@@ -21,15 +21,15 @@ import (
 // submitted files of the lab itself are unchanged. Files without a place for the student's code, such as
 // doc.go, do not count as stubs.
 func (c *Course) Unchanged(sub *intake.Submission, lab *marks.Lab) (paths []string, all bool, err error) {
-	theStubs, err := c.Stubs(lab)
+	stubFiles, err := c.Stubs(lab)
 	for name, path := range sub.Paths {
-		if source.MarkedParts(string(theStubs[name])) != nil && stubs.Untouched(sub.Files[name], theStubs[name]) {
+		if source.MarkedParts(string(stubFiles[name])) != nil && stubs.Untouched(sub.Files[name], stubFiles[name]) {
 			paths = append(paths, path)
 		}
 	}
 	slices.Sort(paths)
 	own := lab.FilesOf(lab, sub.Files)
-	return paths, len(own) > 0 && unchanged(own, theStubs), err
+	return paths, len(own) > 0 && unchanged(own, stubFiles), err
 }
 
 // isForPart reports whether a stub has a place for the code of one of the parts.
@@ -39,9 +39,9 @@ func isForPart(stub []byte, parts []marks.Part) bool {
 }
 
 // unwrittenStubs returns those of a lab's stubs that belong to a graded part, and that the student hasn't replaced.
-func unwrittenStubs(sub *intake.Submission, lab *marks.Lab, theStubs map[string][]byte) map[string][]byte {
+func unwrittenStubs(sub *intake.Submission, lab *marks.Lab, stubFiles map[string][]byte) map[string][]byte {
 	unwritten := make(map[string][]byte)
-	for name, stub := range theStubs {
+	for name, stub := range stubFiles {
 		text, isSubmitted := sub.Files[name]
 		isReplaced := isSubmitted && !stubs.Untouched(text, stub) || slices.Contains(sub.Deleted, name)
 		if !isReplaced && isForPart(stub, lab.Parts) {
@@ -52,9 +52,9 @@ func unwrittenStubs(sub *intake.Submission, lab *marks.Lab, theStubs map[string]
 }
 
 // unchanged reports whether all files of a lab are stubs.
-func unchanged(files, theStubs map[string][]byte) bool {
+func unchanged(files, stubFiles map[string][]byte) bool {
 	for name, text := range files {
-		if !stubs.Untouched(text, theStubs[name]) {
+		if !stubs.Untouched(text, stubFiles[name]) {
 			return false
 		}
 	}

@@ -229,7 +229,7 @@ func (f *eraser) addLists(reports []*storedReport) {
 					if err != nil {
 						return err
 					}
-					return errors.Join(disk.RemoveUnfinished(path), disk.Replace(path, text))
+					return errors.Join(disk.RemoveUnfinished(path), disk.Replace(path, disk.FileMode, disk.Text(text)))
 				})
 			}
 		}

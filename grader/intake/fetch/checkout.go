@@ -56,7 +56,7 @@ func (u *update) keepEdits(ctx context.Context, list []string) error {
 			return err
 		}
 		if to := filepath.Join(folder, fmt.Sprintf("%.4x", sha256.Sum256(text)), name); !disk.Exists(to) {
-			if err := disk.Replace(to, text); err != nil {
+			if err := disk.Replace(to, disk.FileMode, disk.Text(text)); err != nil {
 				return err
 			}
 			u.result.EditsIn = folder

@@ -190,7 +190,7 @@ func (l *List) write() error {
 	if err := disk.RemoveUnfinished(file); err != nil {
 		return err
 	}
-	return disk.Replace(file, text)
+	return disk.Replace(file, disk.FileMode, disk.Text(text))
 }
 
 func containsFold(names []string, name string) bool {

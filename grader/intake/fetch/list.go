@@ -218,10 +218,10 @@ func (l Lines) String() string {
 }
 
 // enumerate joins the first few items with commas and "and".
-func enumerate[T any](items []T, theFormat func(T) string) string {
+func enumerate[T any](items []T, describe func(T) string) string {
 	var words []string
 	for _, item := range items {
-		words = append(words, theFormat(item))
+		words = append(words, describe(item))
 	}
 	return english.WordSeries(format.FirstFew(words, 10, "%d more"), "and")
 }

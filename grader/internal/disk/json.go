@@ -24,5 +24,5 @@ func WriteJSON(file string, v any) error {
 	if err != nil {
 		return err
 	}
-	return Replace(file, append(text, '\n'))
+	return Replace(file, FileMode, Text(append(text, '\n')))
 }

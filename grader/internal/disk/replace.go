@@ -8,11 +8,12 @@ import (
 	"math/rand/v2"
 	"os"
 	"path/filepath"
+	"strings"
 )
 
-// ReplaceMode atomically replaces a file with what write writes, and syncs it. An existing file keeps its permissions, and a
+// Replace atomically replaces a file with what write writes, and syncs it. An existing file keeps its permissions, and a
 // new one gets mode. A crash can leave a temporary file named PATH.*.new behind.
-func ReplaceMode(path string, mode fs.FileMode, write func(io.Writer) error) error {
+func Replace(path string, mode fs.FileMode, write func(io.Writer) error) error {
 	if err := MkdirSynced(filepath.Dir(path)); err != nil {
 		return err
 	}
@@ -31,7 +32,7 @@ func replace(path string, mode fs.FileMode, write func(io.Writer) error, sync fu
 		mode = 0o600 // the old file may be private
 	}
 	temporary := fmt.Sprintf("%s.%08x.new", path, rand.Uint32()) // others may replace the same file
-	err = CreateMode(temporary, mode, write)
+	err = create(temporary, mode, write)
 	if err == nil && exists {
 		KeepPermissions(old, temporary)
 	}
@@ -45,6 +46,20 @@ func replace(path string, mode fs.FileMode, write func(io.Writer) error, sync fu
 		return errors.Join(err, RemoveAll(temporary))
 	}
 	return sync(filepath.Dir(path))
+}
+
+// RemoveUnfinished removes the temporary files that remain if a process ended during a [Replace] of path.
+func RemoveUnfinished(path string) error {
+	entries, err := os.ReadDir(filepath.Dir(path))
+	if err != nil {
+		return err
+	}
+	for _, e := range entries {
+		if strings.HasPrefix(e.Name(), filepath.Base(path)+".") && strings.HasSuffix(e.Name(), ".new") {
+			err = errors.Join(err, RemoveAll(filepath.Join(filepath.Dir(path), e.Name())))
+		}
+	}
+	return err
 }
 
 // ShareLikeFolder gives a file its folder's owners, and lets everyone who may change the folder write to it. Like

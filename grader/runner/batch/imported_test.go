@@ -15,7 +15,7 @@ func TestKeyHasImportedPackages(t *testing.T) {
 	skipInMakeTest(t)
 	course := runnertest.CopyOfToy(t)
 	sumWith := func(name, text string) string {
-		require.NoError(t, disk.Replace(course.Path(name), []byte(text)))
+		require.NoError(t, disk.Replace(course.Path(name), disk.FileMode, disk.Text([]byte(text))))
 		sources, err := sourcesOf(t.Context(), course, &course.Labs[0])
 		require.NoError(t, err)
 		return sources.sum

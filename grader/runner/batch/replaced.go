@@ -13,7 +13,7 @@ import (
 // markReplaced records which parts ran on stubs because files were rejected or missing, so that reports don't blame the
 // student for what the stubs did. missing lists the stubs that were already in use before any file was rejected.
 func (g *Grading) markReplaced(grade *marks.Grade, sub *intake.Submission, missing []string) error {
-	theStubs, err := g.Course.Stubs(g.Lab)
+	stubFiles, err := g.Course.Stubs(g.Lab)
 	if err != nil {
 		return err
 	}
@@ -23,8 +23,8 @@ func (g *Grading) markReplaced(grade *marks.Grade, sub *intake.Submission, missi
 		isUsed := func(name string) bool { return slices.Contains(used, name) }
 		hasStub, hasOwnCode := false, false
 		needed := &intake.Submission{Files: maps.Clone(sub.Files)}
-		for _, name := range slices.Sorted(maps.Keys(theStubs)) {
-			marked := source.MarkedParts(string(theStubs[name]))
+		for _, name := range slices.Sorted(maps.Keys(stubFiles)) {
+			marked := source.MarkedParts(string(stubFiles[name]))
 			if len(marked) > 0 && !slices.ContainsFunc(marked, isUsed) {
 				delete(needed.Files, name)
 			}
@@ -38,7 +38,7 @@ func (g *Grading) markReplaced(grade *marks.Grade, sub *intake.Submission, missi
 				hasStub = true
 			case slices.Contains(sub.Deleted, name): // the student moved this code to another file
 				hasOwnCode = true
-			case sub.Paths[name] != "" && !stubs.Untouched(sub.Files[name], theStubs[name]):
+			case sub.Paths[name] != "" && !stubs.Untouched(sub.Files[name], stubFiles[name]):
 				hasOwnCode = true
 			}
 		}

@@ -3,7 +3,6 @@ package disk
 
 import (
 	"archive/zip"
-	"bufio"
 	"errors"
 	"io"
 	"io/fs"
@@ -12,46 +11,13 @@ import (
 	"path/filepath"
 	"slices"
 	"strconv"
-	"strings"
 )
-
-// Create creates a file and any missing folders, and calls write to fill it. It also reports an error from
-// Close, since some systems report a full disk only then.
-func Create(path string, write func(io.Writer) error) error {
-	return CreateMode(path, FileMode, func(w io.Writer) error {
-		buffered := bufio.NewWriterSize(w, 32<<10) // a template writes a few bytes at a time
-		if err := write(buffered); err != nil {
-			return err
-		}
-		return buffered.Flush()
-	})
-}
-
-// Replace atomically replaces the contents of a file, or creates it and any missing folders. The file keeps its
-// permissions. Once Replace returns nil, the new contents will survive a power cut.
-func Replace(path string, text []byte) error {
-	return ReplaceMode(path, FileMode, Text(text))
-}
-
-// RemoveUnfinished removes the temporary files that remain if a process ended during a [Replace] of path.
-func RemoveUnfinished(path string) error {
-	entries, err := os.ReadDir(filepath.Dir(path))
-	if err != nil {
-		return err
-	}
-	for _, e := range entries {
-		if strings.HasPrefix(e.Name(), filepath.Base(path)+".") && strings.HasSuffix(e.Name(), ".new") {
-			err = errors.Join(err, RemoveAll(filepath.Join(filepath.Dir(path), e.Name())))
-		}
-	}
-	return err
-}
 
 // WriteAll writes files below a folder. Their names are slash-separated paths.
 func WriteAll(dir string, files map[string][]byte) error {
 	for name, text := range files {
 		path := filepath.Join(dir, filepath.FromSlash(name))
-		if err := CreateMode(path, FileMode, Text(text)); err != nil {
+		if err := create(path, FileMode, Text(text)); err != nil {
 			return err
 		}
 	}
