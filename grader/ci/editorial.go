@@ -1,7 +1,4 @@
-// Package editorial marks the tests of our house style, such as word limits and a quiz for every lab. They run only if
-// DISTLABS_EDITORIAL is set, as in our CI, so that an instructor's own text and labs don't fail "make test".
-//
-// A check that protects students, such as one of links, rules or points, is not editorial.
+// Package ci skips tests depending on where they run: in our CI, or on an instructor's computer.
 package ci
 
 import (
@@ -12,7 +9,10 @@ import (
 // IsEditorial reports whether the editorial checks should run.
 func IsEditorial() bool { return os.Getenv("DISTLABS_EDITORIAL") != "" }
 
-// Editorial skips a test unless the editorial checks were requested.
+// Editorial marks a test of our house style, such as word limits and a quiz for every lab. It runs only if
+// DISTLABS_EDITORIAL is set, as in our CI, so that an instructor's own text and labs don't fail "make test".
+//
+// A check that protects students, such as one of links, rules or points, is not editorial.
 func Editorial(t testing.TB) {
 	t.Helper()
 	if !IsEditorial() {

@@ -167,17 +167,17 @@ func lastClosing(stated *settings.Course, graded *marks.Lab) time.Time {
 // regradeCommandLine returns the command that regrades the lab's newest report in the folder out. If there is
 // no such report, the command contains placeholders.
 func regradeCommandLine(lab string) string {
-	newest := newestReport(func(kept *grading.State) bool { return kept.Lab == lab })
+	newest := newestReport(func(state *grading.State) bool { return state.Lab == lab })
 	placeholders := format.Grader() + " regrade REPORT NEW_FOLDER"
 	if newest == "" {
 		return placeholders
 	}
-	kept, err := grading.Read(newest)
+	state, err := grading.Read(newest)
 	if err != nil {
 		return placeholders
 	}
 	// Git ignores this folder, and "grader total" does not count it twice.
-	return kept.RegradeCommand(filepath.Join("out", "regraded", lab))
+	return state.RegradeCommand(filepath.Join("out", "regraded", lab))
 }
 
 // reviewRelease prints warnings before a commit is released: the tests that are not run, and the changes since the

@@ -75,7 +75,7 @@ func goVersionAdvice() string {
 
 // explainCompileError points out an untested version of Go if err reports that a test suite does not compile.
 func explainCompileError(err error) error {
-	if trouble, ok := errors.AsType[*marks.Rejection](err); ok && trouble.Cause == marks.CauseCompile {
+	if rejection, ok := errors.AsType[*marks.Rejection](err); ok && rejection.Cause == marks.CauseCompile {
 		return goversion.ExplainToStaff(err)
 	}
 	return err

@@ -113,14 +113,14 @@ func (k *interviewCommand) Run(ctx context.Context, program *Program, course *ru
 
 // useGradedCommits selects the commit that counted in each repository, unless the command line selects another. If the
 // parts were graded separately, it follows the report on the last part.
-func useGradedCommits(ctx context.Context, lab *marks.Lab, handIns []intake.Source) error {
+func useGradedCommits(ctx context.Context, lab *marks.Lab, sources []intake.Source) error {
 	if err := awaitChanges(ctx, reportFolders()...); err != nil {
 		return err
 	}
 	out := ""
 	for _, part := range lab.Parts {
-		out = cmp.Or(newestReport(func(kept *grading.State) bool {
-			return kept.Lab == lab.Dir && (kept.Parts == nil || slices.Contains(kept.Parts, part.Name))
+		out = cmp.Or(newestReport(func(state *grading.State) bool {
+			return state.Lab == lab.Dir && (state.Parts == nil || slices.Contains(state.Parts, part.Name))
 		}), out)
 	}
 	if out == "" {
@@ -131,10 +131,10 @@ func useGradedCommits(ctx context.Context, lab *marks.Lab, handIns []intake.Sour
 		return err
 	}
 	n := 0
-	for i, h := range handIns {
+	for i, h := range sources {
 		usesCheckout := h.Revision.Name == "" && h.Revision.Before.IsZero()
 		if path, err := filepath.Abs(h.Path); err == nil && commits[path] != "" && usesCheckout {
-			handIns[i].Revision.Name = commits[path]
+			sources[i].Revision.Name = commits[path]
 			n++
 		}
 	}

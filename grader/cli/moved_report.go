@@ -41,7 +41,7 @@ func announceAside(c *grading.Class) {
 
 // hasMostSubmissions reports whether a grading has at least half of the existing report's submissions.
 func hasMostSubmissions(c *grading.Class) bool {
-	grades, _ := record.ReadGrades(c.Out) // the grading replaces damaged cards
+	grades, _ := record.ReadGrades(c.Out) // the grading replaces damaged grades
 	return 2*count(grades, func(g *marks.Grade) bool { return grading.IndexOf(c.Sources, g) >= 0 }) >= len(grades)
 }
 

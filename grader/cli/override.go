@@ -9,8 +9,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/dustin/go-humanize/english"
-
 	"distlabs/grader/grading"
 	"distlabs/grader/internal/format"
 	"distlabs/grader/marks"
@@ -342,7 +340,7 @@ func worthInPart(lab *marks.Lab, test string) string {
 			about = "about "
 		}
 		return fmt.Sprintf(". A test's points are a weight within its part: this test's %d %s worth %s%d of the %d points "+
-			"for part %s", weight, english.PluralWord(weight, "is", "are"), about,
+			"for part %s", weight, format.Agreeing(weight, "is", "are"), about,
 			part.Points()-part.Earns(part.Weights()-weight), part.Points(), part.Name)
 	}
 	return ""

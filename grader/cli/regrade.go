@@ -45,16 +45,16 @@ func (*regradeCommand) Help() string {
 
 // databaseOf returns the database for a report: the one named with -db, the report's own, or GRADER_DB, in this order.
 // If the report's database is gone or has stayed with the original of a copy, the one in the report's folder replaces it.
-func databaseOf(kept *grading.State, named string) grading.Database {
-	stored, inside := string(kept.DB), filepath.Join(kept.Out, "grader.db")
+func databaseOf(state *grading.State, named string) grading.Database {
+	stored, inside := string(state.DB), filepath.Join(state.Out, "grader.db")
 	folder := filepath.Dir(stored)
-	isOriginals := !kept.Location.Owns(stored) && disk.Exists(filepath.Join(folder, grading.StateFile))
+	isOriginals := !state.Location.Owns(stored) && disk.Exists(filepath.Join(folder, grading.StateFile))
 	if named == "" && stored != "" && (!disk.Exists(folder) || isOriginals) {
 		fmt.Printf("using %s for the saved runs, because %s is no longer with the report; -db selects another file\n",
 			inside, stored)
 		return grading.Database(inside)
 	}
-	return cmp.Or(grading.Database(named), kept.DB, grading.Database(os.Getenv(store.AddressVariable)))
+	return cmp.Or(grading.Database(named), state.DB, grading.Database(os.Getenv(store.AddressVariable)))
 }
 
 // Run grades, and prints the differences.
@@ -64,17 +64,17 @@ func (r *regradeCommand) Run(ctx context.Context, program *Program, course *runn
 		return err
 	}
 	defer unlock()
-	kept, err := grading.Read(r.Old)
+	state, err := grading.Read(r.Old)
 	if err != nil {
 		return err
 	}
-	for _, path := range kept.Paths {
+	for _, path := range state.Paths {
 		if !disk.Exists(path) {
 			return submissionsGone(r.Old, path)
 		}
 	}
-	again := &gradeOptions{Options: kept.Options, sandboxOptions: r.sandboxOptions}
-	if again.DB = databaseOf(kept, r.DB); again.DB == "" {
+	again := &gradeOptions{Options: state.Options, sandboxOptions: r.sandboxOptions}
+	if again.DB = databaseOf(state, r.DB); again.DB == "" {
 		return fmt.Errorf("the results for %s are on a database server: give its address with -db or GRADER_DB, or "+
 			"pass a new file to -db to redo all runs", r.Old)
 	}
@@ -105,7 +105,7 @@ func (r *regradeCommand) Run(ctx context.Context, program *Program, course *runn
 	again.Out = r.New
 	again.Jobs = r.Jobs
 	again.ProgramFlags = r.programFlags
-	again.Roster = cmp.Or(r.Roster, kept.Roster)
+	again.Roster = cmp.Or(r.Roster, state.Roster)
 	again.Regrades = r.Old
 	again.KeepMatches = r.Roster == ""
 	again.DespiteReference = r.DespiteReference // not inherited: the staff accepted only the old failures
@@ -119,7 +119,7 @@ func (r *regradeCommand) Run(ctx context.Context, program *Program, course *runn
 		}
 		return cmp.Or(gradeErr, err)
 	}
-	if err := r.compare(ctx, kept); err != nil || isFileError(gradeErr) {
+	if err := r.compare(ctx, state); err != nil || isFileError(gradeErr) {
 		return errors.Join(gradeErr, err)
 	}
 	return errors.Join(gradeErr, disk.RemoveAll(r.claimFile()))

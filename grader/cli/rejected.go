@@ -24,14 +24,14 @@ func vettedSubmission(ctx context.Context, course *runner.Course, path string, l
 // dropRejected removes the files that the grader wouldn't run, and prints why. It fails if no file remains.
 func dropRejected(ctx context.Context, course *runner.Course, sub *intake.Submission, lab *marks.Lab) error {
 	_, err := course.Vet(ctx, sub, lab)
-	trouble := new(marks.Rejection)
-	if !errors.As(err, &trouble) {
+	rejection := new(marks.Rejection)
+	if !errors.As(err, &rejection) {
 		return err
 	}
-	for _, line := range trouble.Lines {
+	for _, line := range rejection.Lines {
 		fmt.Fprintln(os.Stderr, format.Plain(line))
 	}
-	if _, err := course.Rest(ctx, sub, lab, trouble); err != nil {
+	if _, err := course.Rest(ctx, sub, lab, rejection); err != nil {
 		return err
 	}
 	for _, file := range marks.RefusedIn(sub.LeftOut) {

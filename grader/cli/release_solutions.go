@@ -119,11 +119,11 @@ func checkClosed(course *runner.Course, dir string, isOnBranch bool, now time.Ti
 		return fmt.Errorf("%s students can submit until %s", refusal, format.Time(end))
 	}
 	for _, out := range reportFolders() {
-		kept, err := grading.Read(out)
+		state, err := grading.Read(out)
 		if err != nil && disk.Exists(filepath.Join(out, grading.StateFile)) {
 			return err
 		}
-		if err != nil || kept.Lab != dir || isSampleReport(kept) || disk.Exists(kept.RegradedTo) {
+		if err != nil || state.Lab != dir || isSampleReport(state) || disk.Exists(state.RegradedTo) {
 			continue
 		}
 		rec, err := grading.ReadRecord(course, out)

@@ -217,14 +217,14 @@ func (r *replayCommand) build(
 		return suite.Binary(ctx, r.Race)
 	}
 	bin, err := build("all")
-	trouble := new(marks.Rejection)
-	if errors.As(err, &trouble) {
-		if _, restErr := course.Rest(ctx, sub, studentsLab, trouble); restErr == nil {
+	rejection := new(marks.Rejection)
+	if errors.As(err, &rejection) {
+		if _, restErr := course.Rest(ctx, sub, studentsLab, rejection); restErr == nil {
 			bin, err = build("rest")
 		}
 	}
-	if errors.As(err, &trouble) {
-		for _, line := range trouble.Lines {
+	if errors.As(err, &rejection) {
+		for _, line := range rejection.Lines {
 			fmt.Println(format.Plain(line))
 		}
 	}

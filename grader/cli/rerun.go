@@ -122,24 +122,24 @@ func replayFor(g *marks.Grade, lab *marks.Lab, name string, seed uint64, plan ma
 	}
 	for _, e := range score.AllEvidence() {
 		if slices.Contains(e.Seeds, seed) {
-			shot := e.Config()
-			shot.Seed = seed
-			return replayOf(g, name, shot, on), nil
+			config := e.Config()
+			config.Seed = seed
+			return replayOf(g, name, config, on), nil
 		}
 	}
 	// The number of runs comes from the report, because today's table may give the test a different one.
 	plan.Runs = score.Planned
 	test.Cases = 0
 	for run := range plan.Runs {
-		if shot := plan.Config(lab, test, run); shot.Seed == seed {
-			return replayOf(g, name, shot.Plain(), on), nil // this run has decided about the test
+		if config := plan.Config(lab, test, run); config.Seed == seed {
+			return replayOf(g, name, config.Plain(), on), nil // this run has decided about the test
 		}
 	}
 	return nil, fmt.Errorf("%s was not run with seed %d; grader replay accepts any seed", name, seed)
 }
 
-func replayOf(g *marks.Grade, test string, shot marks.RunConfig, on marks.Base) *replayCommand {
-	r := g.Repeat(test, shot, on)
+func replayOf(g *marks.Grade, test string, config marks.RunConfig, on marks.Base) *replayCommand {
+	r := g.Repeat(test, config, on)
 	return &replayCommand{
 		Lab:        r.Lab,
 		Test:       r.Test,

@@ -46,18 +46,18 @@ func (c *commandLine) findSalt(course *runner.Course, salt *string) (isGiven boo
 
 // settleSalt chooses a grading's salt. A new report on a real class needs a secret one, which is created if necessary.
 func (g *gradeOptions) settleSalt(course *runner.Course, c *grading.Class) (err error) {
-	kept, err := grading.Read(c.Out)
+	state, err := grading.Read(c.Out)
 	if err != nil || c.Aside != "" && !c.Continues {
-		kept = nil
+		state = nil
 	}
-	if kept != nil && kept.Salt == "" && g.lacksSalt { // an earlier version took it from an empty variable
+	if state != nil && state.Salt == "" && g.lacksSalt { // an earlier version took it from an empty variable
 		c.Salt = ""
 	}
-	if err := keepReportsSalt(c, kept, g.saltErr); err != nil || !g.expectsSecretSalt || g.Sample {
+	if err := keepReportsSalt(c, state, g.saltErr); err != nil || !g.expectsSecretSalt || g.Sample {
 		return err
 	}
 	switch {
-	case !g.lacksSalt || kept != nil:
+	case !g.lacksSalt || state != nil:
 		warnAboutDefaultSalt(c.Salt)
 	case !g.DryRun || isInstalled(course.Root): // a dry run only shows the refusal
 		c.Salt, err = createSalt(course)
@@ -67,18 +67,18 @@ func (g *gradeOptions) settleSalt(course *runner.Course, c *grading.Class) (err 
 }
 
 // keepReportsSalt keeps the salt of the report that a grading continues, because another TA's clone has another salt, and
-// new seeds can change the points. The staff can still ask for a different one. kept is nil if the report is new.
+// new seeds can change the points. The staff can still ask for a different one. state is nil if the report is new.
 //
 // unreadable says why course.salt can't be read, or is nil. That is an error only if the report has no secret salt.
-func keepReportsSalt(c *grading.Class, kept *grading.State, unreadable error) error {
-	hasSecretSalt := kept != nil && kept.Salt != settings.DefaultSalt && kept.Salt != ""
+func keepReportsSalt(c *grading.Class, state *grading.State, unreadable error) error {
+	hasSecretSalt := state != nil && state.Salt != settings.DefaultSalt && state.Salt != ""
 	switch {
 	case unreadable != nil && hasSecretSalt:
-		c.Salt = kept.Salt
+		c.Salt = state.Salt
 		return nil
 	case errors.Is(unreadable, fs.ErrPermission):
 		return fmt.Errorf("%w. Ask the file's owner to grade this lab first, or set %s", unreadable, settings.SaltVariable)
-	case unreadable != nil, kept == nil, kept.Salt == c.Salt:
+	case unreadable != nil, state == nil, state.Salt == c.Salt:
 		return unreadable
 	}
 	isRequested := c.SaltTyped || os.Getenv(settings.SaltVariable) != ""
@@ -86,7 +86,7 @@ func keepReportsSalt(c *grading.Class, kept *grading.State, unreadable error) er
 		fmt.Println(warning.OtherSalt.Textf("%s was graded with a different salt. All tests will run with new seeds, so points may change", c.Out))
 		return nil
 	}
-	c.Salt = kept.Salt
+	c.Salt = state.Salt
 	fmt.Printf("Your salt differs from the one in %s. Using the report's salt, so that the seeds stay the same. "+
 		"To replace it, use -salt or %s\n", c.Out, settings.SaltVariable)
 	return nil

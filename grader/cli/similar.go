@@ -54,14 +54,14 @@ func (s *similarCommand) Run(ctx context.Context, course *runner.Course) error {
 		abs, err := filepath.Abs(path)
 		return err == nil && disk.IsBelow(ours.Path, abs)
 	})
-	handIns, leftOut, err := intake.DiscoverClasses(paths, lab.Dirs())
+	sources, leftOut, err := intake.DiscoverClasses(paths, lab.Dirs())
 	if err != nil {
 		return err
 	}
 	if err := awaitChanges(ctx, append(reportFolders(), s.Report)...); err != nil {
 		return err
 	}
-	versions, err := s.gradedVersions(course, lab, handIns)
+	versions, err := s.gradedVersions(course, lab, sources)
 	if err != nil {
 		return err
 	}
@@ -84,7 +84,7 @@ func (s *similarCommand) Run(ctx context.Context, course *runner.Course) error {
 // gradedVersions returns, for each submission, the versions that the lab's reports graded, or else the submission
 // itself. Each part may have been graded at a different commit, and the checkout may contain later work in which a
 // student has rewritten copied code.
-func (s *similarCommand) gradedVersions(c *runner.Course, lab *marks.Lab, handIns []intake.Source) ([][]intake.Source, error) {
+func (s *similarCommand) gradedVersions(c *runner.Course, lab *marks.Lab, sources []intake.Source) ([][]intake.Source, error) {
 	reports := []string{s.Report}
 	if s.Report == "" {
 		all, err := openReports(c)
@@ -94,14 +94,14 @@ func (s *similarCommand) gradedVersions(c *runner.Course, lab *marks.Lab, handIn
 		onLab := slices.DeleteFunc(all, func(r *grading.Stored) bool { return r.Lab.Dir != lab.Dir })
 		reports = foldersOf(withoutSuperseded(onLab))
 	}
-	versions := make([][]intake.Source, len(handIns))
+	versions := make([][]intake.Source, len(sources))
 	for _, out := range reports {
-		if err := addVersions(versions, out, lab, handIns); err != nil {
+		if err := addVersions(versions, out, lab, sources); err != nil {
 			return nil, err
 		}
 	}
 	checkedOut := 0
-	for i, h := range handIns {
+	for i, h := range sources {
 		if versions[i] == nil {
 			versions[i] = []intake.Source{h}
 		}
@@ -116,9 +116,9 @@ func (s *similarCommand) gradedVersions(c *runner.Course, lab *marks.Lab, handIn
 	return versions, nil
 }
 
-// addVersions appends what one report graded of handIns[i] to versions[i], including forgotten files that the staff
+// addVersions appends what one report graded of sources[i] to versions[i], including forgotten files that the staff
 // added with correct.
-func addVersions(versions [][]intake.Source, out string, lab *marks.Lab, handIns []intake.Source) error {
+func addVersions(versions [][]intake.Source, out string, lab *marks.Lab, sources []intake.Source) error {
 	commits, err := commitsByPath(out, lab)
 	if err != nil {
 		return err
@@ -128,7 +128,7 @@ func addVersions(versions [][]intake.Source, out string, lab *marks.Lab, handIns
 		return err
 	}
 	graded := 0
-	for i, h := range handIns {
+	for i, h := range sources {
 		path, err := filepath.Abs(h.Path)
 		if err != nil {
 			return err
@@ -156,18 +156,18 @@ func addVersions(versions [][]intake.Source, out string, lab *marks.Lab, handIns
 
 // commitsByPath returns the commits that a report on a lab has graded, by the absolute path of the submission.
 func commitsByPath(out string, lab *marks.Lab) (map[string]string, error) {
-	kept, err := grading.Read(out)
+	state, err := grading.Read(out)
 	if err != nil {
 		return nil, err
 	}
-	if kept.Lab != lab.Dir {
-		return nil, fmt.Errorf("%s is a report on %s, not on %s", out, kept.Lab, lab.Dir)
+	if state.Lab != lab.Dir {
+		return nil, fmt.Errorf("%s is a report on %s, not on %s", out, state.Lab, lab.Dir)
 	}
 	byID, err := gradedCommits(out)
 	if err != nil {
 		return nil, err
 	}
-	paths := slices.DeleteFunc(kept.Paths, func(path string) bool { return !disk.Exists(path) })
+	paths := slices.DeleteFunc(state.Paths, func(path string) bool { return !disk.Exists(path) })
 	found, _, _ := intake.Discover(paths, lab.Dirs()) // the folders may hold something else by now
 	byPath := make(map[string]string)
 	for _, h := range found {

@@ -1,14 +1,3 @@
-// Package timeline works out which commit was on a repository's default branch at the end of each period.
-//
-// [Decide] depends only on its argument. It takes two steps:
-//
-//  1. Find each period's commits (options.go). If two fetches closely surround the period's end, they decide. Otherwise
-//     a commit was pushed at its date, but not before a fetch that lacked it.
-//  2. For each second possibility that the evidence leaves open, list the commits that would count instead
-//     (doubts.go and other_work.go).
-//
-// If only one commit can count, origin.go dates it and named.go takes both steps. Package choose then grades the
-// commits, and holds a grade only if a second possibility would change it.
 package commits
 
 import (
@@ -54,7 +43,14 @@ type Decision struct {
 	Unmerged []Branch // the branches with work that the default branch never had
 }
 
-// Decide applies the rule to the facts.
+// Decide applies the rule to the facts. It depends only on its argument, and takes two steps:
+//
+//  1. Find each period's commits (options.go). If two fetches closely surround the period's end, they decide. Otherwise
+//     a commit was pushed at its date, but not before a fetch that lacked it.
+//  2. For each second possibility that the evidence leaves open, list the commits that would count instead
+//     (doubts.go and other_work.go).
+//
+// If only one commit can count, origin.go dates it and named.go takes both steps.
 func Decide(f Facts) (d Decision) {
 	t := newTimeline(f)
 	switch {

@@ -37,11 +37,11 @@ func (c *Class) cohort() record.Cohort {
 
 // compareCohorts sets c.succession. In a new term, it drops what the report in c.Out has recorded.
 func (c *Class) compareCohorts() {
-	kept, err := read(cmp.Or(c.Regrades, c.Out))
+	state, err := read(cmp.Or(c.Regrades, c.Out))
 	if err != nil || c.earlier.Lab == "" {
 		return
 	}
-	was, is := c.earlier.Cohort(kept.Dates), c.cohort()
+	was, is := c.earlier.Cohort(state.Dates), c.cohort()
 	isTermApart := was.IsTermApartFrom(is) && c.Regrades == "" // a regrade has the same submissions
 	switch overlap := was.Overlap(is); {
 	case overlap == record.MostlyReplaced && isTermApart:

@@ -17,8 +17,8 @@ import (
 	"distlabs/grader/review/record"
 )
 
-// noteLostEvidence marks the repositories whose earlier card is missing or damaged, so that their grades are held. The
-// card recorded what earlier gradings saw in the clone. Without it, a backdated commit could pass as on time.
+// noteLostEvidence marks the repositories whose stored grade is missing or damaged, so that their grades are held. It
+// recorded what earlier gradings saw in the clone. Without it, a backdated commit could pass as on time.
 func (c *Class) noteLostEvidence() {
 	if c.startsAfresh() {
 		return
@@ -27,7 +27,7 @@ func (c *Class) noteLostEvidence() {
 		facts.EvidenceLostAt = c.earlier.Submissions[id].EvidenceLostAt
 		c.submissions[id] = facts
 	}
-	for _, id := range c.repositoriesWithoutCards() {
+	for _, id := range c.repositoriesWithoutGrades() {
 		facts, isGraded := c.submissions[id]
 		if !isGraded {
 			facts = c.earlier.Submissions[id] // the student may return in a later grading
@@ -39,8 +39,8 @@ func (c *Class) noteLostEvidence() {
 	}
 }
 
-// repositoriesWithoutCards returns the IDs of the repositories in the earlier report whose cards can't be read.
-func (c *Class) repositoriesWithoutCards() (ids []string) {
+// repositoriesWithoutGrades returns the IDs of the repositories in the earlier report whose grades can't be read.
+func (c *Class) repositoriesWithoutGrades() (ids []string) {
 	if c.succession == newTerm || c.Regrades != "" { // regrade refuses a damaged report
 		return nil
 	}
@@ -49,7 +49,7 @@ func (c *Class) repositoriesWithoutCards() (ids []string) {
 			ids = append(ids, s.Submission)
 		}
 	}
-	if c.earlier.WrittenAt.IsZero() { // without a stored record, any repository may have had a card
+	if c.earlier.WrittenAt.IsZero() { // without a stored record, any repository may have had a grade
 		ids = slices.Collect(maps.Keys(c.repositories))
 	}
 	if ids == nil {

@@ -33,8 +33,8 @@ func gradesAndLab(out string) (grades []*marks.Grade, lab string, err error) {
 	if len(grades) > 0 {
 		return grades, grades[0].Lab, nil
 	}
-	if kept, err := Read(out); err == nil { // old reports lack the file
-		lab = kept.Lab
+	if state, err := Read(out); err == nil { // old reports lack the file
+		lab = state.Lab
 	}
 	return nil, lab, nil
 }

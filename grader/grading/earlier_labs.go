@@ -22,8 +22,8 @@ func (c *Class) excuseEarlierLabs(dated []intake.Source) []intake.Source {
 			continue
 		}
 		sub, err := c.reader().Read(h, c.Lab)
-		trouble, _ := errors.AsType[*marks.Rejection](err)
-		if trouble.IsKind(marks.Mistake) && len(c.Lab.FilesOf(c.Lab, sub.Files)) > 0 {
+		rejection, _ := errors.AsType[*marks.Rejection](err)
+		if rejection.IsKind(marks.Mistake) && len(c.Lab.FilesOf(c.Lab, sub.Files)) > 0 {
 			warning := fmt.Sprintf("%s. The submission will be graded on the reference %s",
 				strings.TrimSuffix(h.Faulty, "."), strings.Join(c.Lab.On, " and "))
 			shown[i].Warnings = append(slices.Clip(h.Warnings), warning)

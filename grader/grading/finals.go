@@ -72,8 +72,8 @@ func restoreFinals(out string, r *record.Record) {
 		grades = append(grades, all...)
 	}
 	var setup record.Setup
-	if kept, err := read(out); err == nil && len(grades) > 0 && !kept.Sample {
-		setup = record.SetupOf(new(marks.Lab{Dir: kept.Lab}).Of(grades[0]), nil, kept.Settings)
+	if state, err := read(out); err == nil && len(grades) > 0 && !state.Sample {
+		setup = record.SetupOf(new(marks.Lab{Dir: state.Lab}).Of(grades[0]), nil, state.Settings)
 	}
 	r.RestoreFinals(setup, grades, uploadedBases(out))
 }

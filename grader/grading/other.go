@@ -19,26 +19,26 @@ import (
 // asideFolder returns a new folder to which the existing report in c.Out must be moved, or "" if it can be replaced. It
 // must be moved if it is about another lab, about parts that are not graded now, or possibly about other students.
 func (c *Class) asideFolder() string {
-	grades, err := record.ReadGrades(c.Out) // the grading replaces damaged cards
+	grades, err := record.ReadGrades(c.Out) // the grading replaces damaged grades
 	if err != nil && len(grades) == 0 {
 		grades, _ = record.ReadAll(c.Out)
 	}
-	kept, err := read(c.Out)
+	state, err := read(c.Out)
 	if disk.IsDamaged(err) && len(grades) > 0 {
-		kept.Lab, kept.When = grades[0].Lab, time.Now()
+		state.Lab, state.When = grades[0].Lab, time.Now()
 	} else if err != nil {
 		return "" // there is no finished report
 	}
 	switch {
 	case c.succession == newTerm:
-	case isOther(kept, grades, c.Lab, slices.Concat(c.Sources, c.discarded)):
-		c.Continues = c.isPartOf(kept, grades)
+	case isOther(state, grades, c.Lab, slices.Concat(c.Sources, c.discarded)):
+		c.Continues = c.isPartOf(state, grades)
 	case c.succession == possiblyNewTerm:
 		c.Continues = true
 	default:
 		return ""
 	}
-	return disk.Unused(filepath.Join(c.Out, kept.asideName()))
+	return disk.Unused(filepath.Join(c.Out, state.asideName()))
 }
 
 // asideName returns the name of the folder to which a later grading moves the report.
@@ -81,8 +81,8 @@ func (c *Class) moveOther(change *journal.Change) error {
 
 // isPartOf reports whether a report is about the same class, although the export lacks most of its submissions. That is
 // the case if the roster still lists their students.
-func (c *Class) isPartOf(kept *State, grades []*marks.Grade) bool {
-	if isOtherLab(kept, grades, c.Lab) || len(c.Roster.List().Rows) == 0 {
+func (c *Class) isPartOf(state *State, grades []*marks.Grade) bool {
+	if isOtherLab(state, grades, c.Lab) || len(c.Roster.List().Rows) == 0 {
 		return false
 	}
 	m := matching.New(c.Roster.List().Rows, c.decisions, record.TeamsOf(grades))
@@ -95,22 +95,22 @@ func (c *Class) isPartOf(kept *State, grades []*marks.Grade) bool {
 
 // isOther reports whether a new grading would lose results of a report. A class stays the same if some
 // students leave it, but not if most of them are missing.
-func isOther(kept *State, grades []*marks.Grade, lab *marks.Lab, found []intake.Source) bool {
+func isOther(state *State, grades []*marks.Grade, lab *marks.Lab, found []intake.Source) bool {
 	missing := 0
 	for _, g := range grades {
 		if !slices.ContainsFunc(found, func(h intake.Source) bool { return h.ID == g.ID || h.Student == g.Student }) {
 			missing++
 		}
 	}
-	return isOtherLab(kept, grades, lab) || 2*missing > len(grades)
+	return isOtherLab(state, grades, lab) || 2*missing > len(grades)
 }
 
 // isOtherLab reports whether a report is about another lab, or contains parts that are not graded now.
-func isOtherLab(kept *State, grades []*marks.Grade, lab *marks.Lab) bool {
+func isOtherLab(state *State, grades []*marks.Grade, lab *marks.Lab) bool {
 	notGraded := func(old marks.PartScore) bool {
 		return !slices.ContainsFunc(lab.Parts, func(p marks.Part) bool { return p.Name == old.Name })
 	}
-	return kept.Lab != lab.Dir || slices.ContainsFunc(grades, func(g *marks.Grade) bool {
+	return state.Lab != lab.Dir || slices.ContainsFunc(grades, func(g *marks.Grade) bool {
 		return slices.ContainsFunc(g.Parts, notGraded)
 	})
 }

@@ -29,7 +29,7 @@ func ReadRecord(course *runner.Course, out string) (*record.Record, error) {
 		restoreFinals(out, r)
 		return r, nil
 	}
-	kept, err := read(out)
+	state, err := read(out)
 	if err != nil {
 		return nil, nil
 	}
@@ -39,13 +39,13 @@ func ReadRecord(course *runner.Course, out string) (*record.Record, error) {
 	}
 	old := record.Old{
 		Out:       out,
-		Lab:       &marks.Lab{Dir: kept.Lab},
+		Lab:       &marks.Lab{Dir: state.Lab},
 		Grades:    grades,
-		Dates:     kept.Dates,
-		HadRoster: kept.Roster != "",
+		Dates:     state.Dates,
+		HadRoster: state.Roster != "",
 	}
 	if course != nil {
-		if lab, err := kept.GradedLab(course); err == nil { // else labs.go no longer lists the lab or a part
+		if lab, err := state.GradedLab(course); err == nil { // else labs.go no longer lists the lab or a part
 			old.Lab = lab
 			old.Files = storedDigests(course, lab, out, grades)
 		}
@@ -89,8 +89,8 @@ func storedCode(out string, g *marks.Grade) string {
 // settleColumn checks that -column names an assignment. Without the flag, the report keeps its earlier column.
 func (c *Class) settleColumn() error {
 	if c.Column == "" {
-		if kept, err := read(c.Out); err == nil && c.isSameAssignment(kept) && c.succession != newTerm {
-			c.Column = kept.Column
+		if state, err := read(c.Out); err == nil && c.isSameAssignment(state) && c.succession != newTerm {
+			c.Column = state.Column
 		}
 		return nil
 	}

@@ -87,7 +87,7 @@ func contentsOf(h intake.Source) string {
 // isBlank reports whether an upload is known to contain no work on the lab.
 func (c *Class) isBlank(h intake.Source, lab *marks.Lab) bool {
 	sub, err := c.reader().Read(h, lab)
-	if trouble := new(marks.Rejection); errors.As(err, &trouble) && trouble.IsKind(marks.Mistake) {
+	if rejection := new(marks.Rejection); errors.As(err, &rejection) && rejection.IsKind(marks.Mistake) {
 		err = nil
 	}
 	stubs, stubsErr := c.course.StubsOf(lab)

@@ -77,7 +77,7 @@ func classBelow(dir string, labs []string) (string, error) {
 		if err != nil || gitDir(dir) != "" || holdsVersions(dir) {
 			break // reading it as a submission will report any error
 		}
-		if isHandIn(dir, labs) {
+		if isSubmission(dir, labs) {
 			return "", errors.Join(flatClass(l), strayClass(l, labs))
 		}
 		// Archives that can't be opened repeat no names, but a lone student rarely has so many, or so far down.

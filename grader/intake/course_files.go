@@ -78,7 +78,7 @@ func (t *Tree) inCourse(name string) string {
 type expected struct {
 	stubs       map[string][]byte
 	given       []string
-	byFileTimes bool // see HandIn.ByFileTimes
+	byFileTimes bool // see Source.ByFileTimes
 }
 
 func (e expected) isStub(text []byte) bool {

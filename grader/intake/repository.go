@@ -35,7 +35,7 @@ type Commit struct {
 	unread   string          // why the commit is unknown
 	unmerged string          // a branch of the server that has commits which HEAD lacks, or ""
 	branches []branch        // nil unless they were read with the commit
-	history  commits.History // empty unless HandIn.ReadHistory was called
+	history  commits.History // empty unless Source.ReadHistory was called
 	fault    error           // see Fault
 }
 
@@ -360,4 +360,9 @@ func (g *git) read(files []gitFile, most int, keep func(int, []byte) error) erro
 		texts = strings.TrimPrefix(rest[in.size:], "\n")
 	}
 	return nil
+}
+
+// IsRepository reports whether the submission is read with git.
+func (h Source) IsRepository() bool {
+	return h.Path != "" && len(h.Inside) == 0 && !h.ignoreGit && h.refused == nil && gitDir(h.home()) != ""
 }

@@ -6,9 +6,9 @@ import (
 )
 
 // Teams returns the names and people by which a list can refer to each submission.
-func Teams(handIns []Source) []people.Team {
-	all := make([]people.Team, len(handIns))
-	for i, h := range handIns {
+func Teams(sources []Source) []people.Team {
+	all := make([]people.Team, len(sources))
+	for i, h := range sources {
 		all[i] = h.Team()
 	}
 	return all

@@ -27,13 +27,13 @@ import (
 type finding struct {
 	file        *file
 	why         string
-	ifRejected  bool // see Unopened.IfRejected
+	ifRejected  bool // see UnreadWork.IfRejected
 	isMisplaced bool // it is a .go file outside the labs' folders
 }
 
 // A search looks for unread work in one submission.
 type search struct {
-	handIn Source
+	source Source
 	tree   *Tree
 
 	// In a repository, archives beside the work are backups, because students submit by committing the .go files.
@@ -51,7 +51,7 @@ type search struct {
 }
 
 func newSearch(h Source, tree *Tree, isCommit bool, unwritten map[string][]byte) *search {
-	s := &search{handIn: h, tree: tree, isCommit: isCommit, archivesLeft: maxPacked, codeLeft: maxAllFiles}
+	s := &search{source: h, tree: tree, isCommit: isCommit, archivesLeft: maxPacked, codeLeft: maxAllFiles}
 	for _, name := range slices.Sorted(maps.Keys(unwritten)) {
 		s.unwritten = append(s.unwritten, codeOf(new(file), name, unwritten[name]))
 	}
@@ -74,7 +74,7 @@ func (s *search) run() []finding {
 
 // isProvided reports whether a file is a stub, a test, or another file that the course puts into a lab's folder.
 func (s *search) isProvided(name string, text []byte) bool {
-	return strings.HasSuffix(name, "_test.go") || slices.Contains(s.handIn.course.given, path.Base(name)) ||
+	return strings.HasSuffix(name, "_test.go") || slices.Contains(s.source.course.given, path.Base(name)) ||
 		slices.ContainsFunc(s.stubs, func(stub code) bool { return stubs.Untouched(text, stub.text) })
 }
 
@@ -176,7 +176,7 @@ func (s *search) studentVersions(t *Tree) (all []version) {
 	for _, name := range slices.Sorted(maps.Keys(t.files)) {
 		isLabFolder := t.Labs[path.Dir(name)] != ""
 		for f := t.files[name]; f != nil && !strings.HasSuffix(name, "_test.go"); f = f.older {
-			mayBeWork := hasStubsName[path.Base(name)] || !f.isFromCourse() && !f.isInOtherLab(s.handIn.Labs)
+			mayBeWork := hasStubsName[path.Base(name)] || !f.isFromCourse() && !f.isInOtherLab(s.source.Labs)
 			if isLabFolder || mayBeWork && !fromTheCourse.MatchString(name) {
 				all = append(all, version{f, name})
 			}
@@ -201,11 +201,11 @@ func (t *Tree) fetchVersions(all []version) error {
 // inRivals returns the student's other submissions with the same name.
 func (s search) inRivals() (found []finding) {
 	s.isCommit = false // they are no backups, even beside a repository
-	for _, at := range s.handIn.rivals {
+	for _, at := range s.source.rivals {
 		if info, err := os.Stat(at); err == nil && !info.IsDir() && info.Size() == 0 {
 			continue
 		}
-		if tree, err := openTree(s.handIn.Labs, at); err != nil || s.hasWork(tree) {
+		if tree, err := openTree(s.source.Labs, at); err != nil || s.hasWork(tree) {
 			why := fmt.Sprintf("%s wasn't graded, but may have newer work", format.Plain(filepath.Base(at)))
 			found = append(found, finding{file: &file{name: at, tree: newTree(0)}, why: why})
 		}
@@ -215,7 +215,7 @@ func (s search) inRivals() (found []finding) {
 
 // hasWork reports whether grading another archive or folder could earn more.
 func (s *search) hasWork(t *Tree) bool {
-	if t.load(s.handIn.Labs, s.handIn.course) != nil {
+	if t.load(s.source.Labs, s.source.course) != nil {
 		return true
 	}
 	all := s.studentVersions(t)
@@ -237,7 +237,7 @@ func (s *search) hasWork(t *Tree) bool {
 // inOtherFiles returns the archives, placeholders and renamed .go files with unread work.
 func (s *search) inOtherFiles(t *Tree) (found []finding) {
 	isPacked := make(map[*file]bool)
-	all := slices.DeleteFunc(slices.Clone(t.others), func(f *file) bool { return f.isInOtherLab(s.handIn.Labs) })
+	all := slices.DeleteFunc(slices.Clone(t.others), func(f *file) bool { return f.isInOtherLab(s.source.Labs) })
 	for _, archive := range t.packed {
 		isPacked[archive.file] = true
 		all = append(all, archive.file)
@@ -291,7 +291,7 @@ func (s *search) archiveHasWork(f *file, contents io.Reader) bool {
 		return !isHarmless(f.name)
 	}
 	archive := packed{name: f.name, open: func() (io.ReadCloser, error) { return io.NopCloser(contents), nil }, file: f}
-	inner, err := archive.list(s.handIn.Labs, maxDepth-1) // so that the search opens any archives inside it
+	inner, err := archive.list(s.source.Labs, maxDepth-1) // so that the search opens any archives inside it
 	if err != nil {
 		return !errors.Is(err, errEmptyFile) && !isHarmless(archive.name)
 	}
@@ -301,7 +301,7 @@ func (s *search) archiveHasWork(f *file, contents io.Reader) bool {
 // inPlaceholder returns a finding if the file that is still in iCloud may contain work.
 func (s *search) inPlaceholder(f *file) []finding {
 	name := nameInCloud(path.Base(f.name))
-	isCode := source.IsStudentFile(name) && !slices.Contains(s.handIn.course.given, name)
+	isCode := source.IsStudentFile(name) && !slices.Contains(s.source.course.given, name)
 	isBundle := packedName(name) || course.IsLab(name)
 	if !isCode && !isBundle || !s.couldHideWork(f) && isBundle {
 		return nil

@@ -69,8 +69,8 @@ func (c *Class) Sheets(ctx context.Context, from []intake.Source) ([]*Sheet, err
 			sheets[i] = s
 			scratch := filepath.Join(c.Scratch, fmt.Sprint(i))
 			err := c.search(inner, h, s, scratch)
-			if trouble := new(marks.Rejection); errors.As(err, &trouble) {
-				s.Rejection = append([]string{trouble.Text}, trouble.Lines...)
+			if rejection := new(marks.Rejection); errors.As(err, &rejection) {
+				s.Rejection = append([]string{rejection.Text}, rejection.Lines...)
 			} else if err != nil && inner.Err() == nil {
 				s.Rejection = []string{"the grader ran into an error: " + c.Course.Shorten(err.Error())}
 			}
@@ -121,13 +121,13 @@ func (c *Class) search(ctx context.Context, h intake.Source, sheet *Sheet, scrat
 	r.lab.Limits.Output = mostOutput
 	s := &search{tester: r, given: c.given, paths: sub.Paths}
 	s.program, err = c.build(ctx, r, sub, lab, filepath.Join(scratch, "build"))
-	if trouble := new(marks.Rejection); errors.As(err, &trouble) {
+	if rejection := new(marks.Rejection); errors.As(err, &rejection) {
 		if _, err := c.compile(ctx, sub, lab, filepath.Join(scratch, "whole")); err == nil {
 			return fmt.Errorf("the program compiles, but not after the grader instruments it: %s",
-				strings.Join(trouble.Lines, "; "))
+				strings.Join(rejection.Lines, "; "))
 		}
-		if _, err = c.Course.Rest(ctx, sub, lab, trouble); err == nil {
-			sheet.Notes = append(sheet.Notes, "Only part of the program compiles: "+strings.Join(trouble.Lines, "; "))
+		if _, err = c.Course.Rest(ctx, sub, lab, rejection); err == nil {
+			sheet.Notes = append(sheet.Notes, "Only part of the program compiles: "+strings.Join(rejection.Lines, "; "))
 			s.program, err = c.build(ctx, r, sub, lab, filepath.Join(scratch, "rest"))
 		}
 	}

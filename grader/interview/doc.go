@@ -2,7 +2,7 @@
 //
 //	topics, err := interview.ReadTopics("solutions/lab4-raft/interview.md")
 //	class := &interview.Class{Course: course, Lab: lab, Public: public, Topics: topics, ...}
-//	sheets, err := class.Sheets(ctx, handIns)
+//	sheets, err := class.Sheets(ctx, sources)
 //	err = (&interview.Pages{Lab: lab, Sheets: sheets}).Write(dir)
 //
 // The staff writes one question for each part of a lab, with the answers. All students whose program passes

@@ -128,9 +128,9 @@ func (a *Attack) read(ctx context.Context, c *runner.Course, lab *marks.Lab, h i
 		return false
 	}
 	sub, err := c.Read(h, lab)
-	var trouble *marks.Rejection
-	if errors.As(err, &trouble) {
-		a.Stopped["ingest"] = trouble.Text
+	var rejection *marks.Rejection
+	if errors.As(err, &rejection) {
+		a.Stopped["ingest"] = rejection.Text
 		return nil
 	}
 	if err != nil {
@@ -146,8 +146,8 @@ func (a *Attack) read(ctx context.Context, c *runner.Course, lab *marks.Lab, h i
 		return nil
 	}
 	a.sub = sub
-	if _, err = c.Vet(ctx, sub, lab); errors.As(err, &trouble) {
-		a.Stopped["vetting"] = trouble.Lines[0]
+	if _, err = c.Vet(ctx, sub, lab); errors.As(err, &rejection) {
+		a.Stopped["vetting"] = rejection.Lines[0]
 		return nil
 	}
 	return err

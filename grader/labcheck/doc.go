@@ -13,5 +13,5 @@
 //	Answers   statements -why  measures how often "lab why" explains a statement
 //	Selftest  selftest         attacks the sandbox
 //
-// All of them build and run solutions with package trial, as a grading does.
+// All of them build and run solutions with package runner, as a grading does.
 package labcheck

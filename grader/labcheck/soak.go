@@ -143,8 +143,8 @@ func (s *Soak) group(test marks.Test) (runs []marks.Run) {
 	}
 	first := marks.Plan{Runs: s.After}.RunsOf(test) + 1
 	for i := done; i < min(done+groupSeeds, s.seeds(test)); i++ {
-		shot := marks.RunConfig{Seed: uint64(first + i), Race: s.Race, Processors: processors}
-		runs = append(runs, marks.Run{Test: test, RunConfig: shot})
+		config := marks.RunConfig{Seed: uint64(first + i), Race: s.Race, Processors: processors}
+		runs = append(runs, marks.Run{Test: test, RunConfig: config})
 	}
 	return runs
 }

@@ -35,7 +35,7 @@ type Survey struct {
 	Plan     marks.Plan        // the number of runs and their seeds
 	Jobs     int               // how many programs are tested concurrently
 	Only     *regexp.Regexp    // selects the statements or changes by place, text or function
-	Changes  int               // how many changes of package change to sample; if 0, each statement is left out instead
+	Changes  int               // how many changes of package mutate to sample; if 0, each statement is left out instead
 	Seed     uint64            // seeds the sample
 	Mistakes string            // if not "", a folder of programs with one mistake each, which are tested instead
 	Foreign  bool              // the solution may fail some tests, which are then left out
@@ -224,7 +224,7 @@ func (s *Survey) written(ctx context.Context) (*runner.Suite, []mistake, error) 
 		programs[f.Name()] = sub.Files
 	}
 	shared, names, err := s.share(ctx, programs)
-	if trouble := new(marks.Rejection); errors.As(err, &trouble) {
+	if rejection := new(marks.Rejection); errors.As(err, &rejection) {
 		// For example, one program adds a field to a struct for which the solution has a literal without keys.
 		shared, names, err = s.share(ctx, nil)
 	}

@@ -2,12 +2,13 @@ package marks
 
 import "fmt"
 
+// IsLate reports whether the graded files came after the deadline.
 func IsLate(g *Grade) bool { return g.Lateness != nil && g.Lateness.Late }
 
-// isClosed reports whether the graded files came after the closing time.
+// IsClosed reports whether the graded files came after the closing time.
 func IsClosed(g *Grade) bool { return g.Lateness != nil && g.Lateness.Closed }
 
-// scoreParts returns the points, the maximum and their unit. These are bonus points if only bonus parts were graded.
+// ScoreParts returns the points, the maximum and their unit. These are bonus points if only bonus parts were graded.
 func ScoreParts(g *Grade) (points, most int, unit string) {
 	if g.Max > 0 {
 		return g.Regular(), g.Max, "points"
@@ -15,13 +16,13 @@ func ScoreParts(g *Grade) (points, most int, unit string) {
 	return g.Points, g.MaxWithBonus(), "bonus points"
 }
 
-// scoreOf returns a phrase such as "82 of 100 points, plus 5 bonus".
+// ScoreOf returns a phrase such as "82 of 100 points, plus 5 bonus".
 func ScoreOf(g *Grade) string {
 	points, most, unit := ScoreParts(g)
 	return fmt.Sprintf("%d of %d %s%s", points, most, unit, AndBonus(g))
 }
 
-// andBonus returns the bonus points for the end of a phrase with the other points.
+// AndBonus returns the bonus points for the end of a phrase with the other points.
 func AndBonus(g *Grade) string {
 	if g.Bonus() == 0 || g.Max == 0 {
 		return ""
@@ -29,7 +30,7 @@ func AndBonus(g *Grade) string {
 	return fmt.Sprintf(", plus %d bonus", g.Bonus())
 }
 
-// undecided returns why the grader could not decide about tests, once for each rule.
+// Undecided returns why the grader could not decide about tests, once for each rule.
 func Undecided(g *Grade) (why []string) {
 	seen := make(map[string]bool)
 	g.EachTried(func(t TestScore) {
@@ -43,7 +44,7 @@ func Undecided(g *Grade) (why []string) {
 	return why
 }
 
-// withheld returns the withheld points for the end of a phrase with the other points.
+// AndWithheld returns the withheld points for the end of a phrase with the other points.
 func AndWithheld(g *Grade) string {
 	if g.Withheld == 0 {
 		return ""
@@ -51,7 +52,7 @@ func AndWithheld(g *Grade) string {
 	return fmt.Sprintf(", %d withheld", g.Withheld)
 }
 
-// untimed reports whether a submission may be late, but its time is not known. It has lost no points. Canvas's export
+// Untimed reports whether a submission may be late, but its time is not known. It has lost no points. Canvas's export
 // has no times, but marks all late submissions.
 func Untimed(g *Grade) bool {
 	if g.Rejection.IsKind(ForStaff) {
@@ -60,5 +61,5 @@ func Untimed(g *Grade) bool {
 	return g.Lateness != nil && g.Lateness.HandedIn == "" && (g.Lateness.Late || g.Canvas == "")
 }
 
-// lostPointsLate reports whether lateness has cost a result points.
+// LostPointsLate reports whether lateness has cost a result points.
 func LostPointsLate(g *Grade) bool { return g.Lateness != nil && g.Lateness.Points > 0 }

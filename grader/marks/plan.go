@@ -42,13 +42,13 @@ func (s RunConfig) Plain() RunConfig { return RunConfig{Seed: s.Seed, Processors
 // is also run plainly; see [Outcome.Paired].
 func (p Plan) Config(lab *Lab, test Test, run int) RunConfig {
 	runs := p.RunsOf(test)
-	shot := RunConfig{Seed: seedOf(p.Salt, lab.Dir, test.Name, run), Processors: 1}
+	config := RunConfig{Seed: seedOf(p.Salt, lab.Dir, test.Name, run), Processors: 1}
 	if lab.Mix.isRace(test, run, runs) {
-		shot.Race = true
-		shot.Processors = 2
-		shot.RealTime = test.RealTime && run > 0 && run == runs-1
+		config.Race = true
+		config.Processors = 2
+		config.RealTime = test.RealTime && run > 0 && run == runs-1
 	}
-	return shot
+	return config
 }
 
 // seedOf returns the seed of a run. It is the same for all students, and cannot be predicted without the salt. It has

@@ -43,8 +43,8 @@ func (r Repeat) String() string {
 }
 
 // Repeat returns the command that repeats a run of a graded submission.
-func (g *Grade) Repeat(test string, shot RunConfig, on Base) Repeat {
-	r := Repeat{Lab: g.Lab, Test: test, RunConfig: shot, On: on, Revision: g.Commit, Path: g.HandIn}
+func (g *Grade) Repeat(test string, config RunConfig, on Base) Repeat {
+	r := Repeat{Lab: g.Lab, Test: test, RunConfig: config, On: on, Revision: g.Commit, Path: g.HandIn}
 	if g.Exported {
 		r.Student = g.Student
 	}

@@ -93,7 +93,7 @@ type Outcome struct {
 	Real     time.Duration // the real time that the run took
 	Hash     string        // a hash of the run's events; "" if not known
 
-	// Paired is true if Shot describes a run under the race detector, from which only the data races count. All other
+	// Paired is true if RunConfig describes a run under the race detector, from which only the data races count. All other
 	// failures and the notes are those of a plain run with the same seed.
 	Paired bool `json:",omitempty"`
 
@@ -170,7 +170,7 @@ func (o *Outcome) Fail(f Failure) {
 // A Rejection is the reason why a submission is not run at all. Unless its kind is [ForStaff], all tests fail.
 type Rejection struct {
 	Cause Cause         `json:"cause"`
-	Kind  RejectionKind `json:"kind,omitempty"` // only with CauseIngest; all other troubles are the student's mistakes
+	Kind  RejectionKind `json:"kind,omitempty"` // only with CauseIngest; all other rejections are the student's mistakes
 	Text  string        `json:"text"`
 	Lines []string      `json:"lines,omitempty"` // the errors, each with its file and line
 }
@@ -184,7 +184,7 @@ const (
 	NoSubmission RejectionKind = "no submission" // no submission of the student was found
 )
 
-// IsKind reports whether the trouble is of a kind. t may be nil.
+// IsKind reports whether the rejection is of a kind. t may be nil.
 func (t *Rejection) IsKind(kind RejectionKind) bool { return t != nil && t.Kind == kind }
 
 // Error returns the text without the lines.

@@ -1,4 +1,3 @@
-// Package accent knows how people write letters without their accents.
 package people
 
 import (
@@ -29,7 +28,7 @@ func unaccented(r rune) []string {
 	return nil
 }
 
-// strip removes the accents and other marks from a text.
-func strip(s string) string {
-	return string(slices.DeleteFunc([]rune(norm.NFD.String(s)), unicode.IsMark))
+// withoutAccents folds a text, and removes its accents and other marks.
+func withoutAccents(s string) string {
+	return string(slices.DeleteFunc([]rune(norm.NFD.String(Fold(s))), unicode.IsMark))
 }

@@ -1,5 +1,3 @@
-// Package lookalike finds the students whom a row could mean although it doesn't match them: the row may have a typo,
-// only part of a name, or an address in another domain. The result is a reason to ask the staff, and never a match.
 package people
 
 import (
@@ -12,7 +10,8 @@ import (
 	"github.com/hbollon/go-edlib"
 )
 
-// Lookalikes returns the indexes of the teams that a row resembles.
+// Lookalikes returns the indexes of the teams that a row could mean although it doesn't match them: it may have a typo,
+// only part of a name, or an address in another domain. The result is a reason to ask the staff, and never a match.
 func Lookalikes(row Row, teams []Team) (found []int) {
 	names := make([][]knownName, len(teams))
 	teamsWith := make(map[string]int) // by word
@@ -51,7 +50,7 @@ func namesOf(texts []string, persons ...Person) (all []knownName) {
 		texts = slices.Concat(texts, []string{p.Name, p.Email, p.Login, p.Number, p.Canvas, p.Moodle, p.MoodleFolder})
 	}
 	for _, text := range texts {
-		plain := strip(Fold(text))
+		plain := withoutAccents(text)
 		if words := nameWord.FindAllString(domain.ReplaceAllString(plain, ""), -1); words != nil {
 			all = append(all, words)
 		}

@@ -182,12 +182,12 @@ func (s *Suite) compileWith(ctx context.Context, to, overlay string, race bool, 
 
 // result returns the binary that a build produced, or an error that explains why there is none.
 func (s *Suite) result(ctx context.Context, to, output string, err error) (*Binary, error) {
-	trouble := new(marks.Rejection)
+	rejection := new(marks.Rejection)
 	switch {
 	case err == nil:
 		return &Binary{Path: to, Lab: s.Lab, Dir: s.course.Path(s.name)}, nil
-	case errors.As(err, &trouble) && ctx.Err() == nil:
-		return nil, trouble
+	case errors.As(err, &rejection) && ctx.Err() == nil:
+		return nil, rejection
 	case !errors.Is(err, errDoesNotCompile) || ctx.Err() != nil:
 		return nil, fmt.Errorf("build %s for %s: %w", s.name, s.student, err)
 	case !blamesCode(output, s.Lab.Dirs()):

@@ -197,14 +197,14 @@ const initShare = 50
 // starved returns why a process that exceeded its time is not to blame, or "". It is to blame if it used all
 // of its processor time, if all of its goroutines wait, or if it is still initializing packages, as the
 // stacks show.
-func (p *Ending) starved(shot marks.RunConfig, limit time.Duration) string {
+func (p *Ending) starved(config marks.RunConfig, limit time.Duration) string {
 	goroutines := p.goroutinesAtTimeout()
 	waits := len(goroutines) > 0 && !slices.ContainsFunc(goroutines, needsCPU)
-	enough := limit * time.Duration(max(1, shot.Processors))
+	enough := limit * time.Duration(max(1, config.Processors))
 	if p.initializes() {
 		enough = limit / initShare
 	}
-	if !shot.RealTime && (waits || p.Used >= enough) {
+	if !config.RealTime && (waits || p.Used >= enough) {
 		return ""
 	}
 	return fmt.Sprintf("the computer was too busy: after %v, the run had received only %v of CPU time (its "+

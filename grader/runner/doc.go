@@ -1,4 +1,4 @@
-// Package trial takes one submission from the student's files to the outcome of
+// Package runner takes one submission from the student's files to the outcome of
 // each run. A [Course] has a method for each step:
 //
 //	Read    read.go      selects the student's files of a lab

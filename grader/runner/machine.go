@@ -1,11 +1,3 @@
-// Package machine reports how many processors and how much memory this process may use.
-//
-//	jobs := machine.Here().Jobs(1 << 30) // processes at the same time with 1 GB each
-//
-// In a container, on Kubernetes and under Slurm, a control group limits both. The kernel slows down a
-// process at the first limit and kills it at the second. The package reads the limits of the process's
-// group and of all groups above it, in versions 1 and 2 of control groups. On Linux and macOS, memory is
-// also limited to what the computer has.
 package runner
 
 import (
@@ -19,7 +11,13 @@ import (
 	"sync"
 )
 
-// Machine are the limits that the computer's memory and a process's control groups impose.
+// A Machine says how many processors and how much memory a process may use.
+//
+//	jobs := ThisMachine().Jobs(1 << 30) // processes at the same time with 1 GB each
+//
+// In a container, on Kubernetes and under Slurm, a control group limits both. The kernel slows down a process at the
+// first limit and kills it at the second. The limits of the process's group and of all groups above it apply, in
+// versions 1 and 2 of control groups. On Linux and macOS, memory is also limited to what the computer has.
 type Machine struct {
 	Processors float64 // 0.5 is half of one processor's time; 0 means no limit
 	Memory     int64   // bytes, for all processes in the group together; 0 means no limit

@@ -28,7 +28,7 @@ import (
 // folder of its name is also found by the package lines of its files.
 //
 // If the error is a *marks.Rejection, the returned submission holds the files that could be read, and the
-// trouble's Kind shows whether the student made a mistake. Any other error is a fault of the course or the computer.
+// rejection's Kind shows whether the student made a mistake. Any other error is a fault of the course or the computer.
 func (c *Course) Read(from intake.Source, lab *marks.Lab) (*intake.Submission, error) {
 	if from.Unread {
 		return &intake.Submission{Student: from.Student}, fault.Errorf("%s", from.Faulty)
@@ -168,20 +168,20 @@ func (c *Course) otherLabOf(files map[string][]byte, expected *marks.Lab) string
 	return ""
 }
 
-// unreadable returns the trouble of a submission that cannot be read, unless the computer is at fault.
+// unreadable returns the rejection of a submission that cannot be read, unless the computer is at fault.
 func unreadable(err error) error {
 	if fault.Is(err) {
 		return err
 	}
-	trouble := &marks.Rejection{Cause: marks.CauseIngest}
+	rejection := &marks.Rejection{Cause: marks.CauseIngest}
 	if intake.IsMistake(err) {
-		trouble.Kind = marks.Mistake
-		trouble.Text = "the submission was refused: " + err.Error()
+		rejection.Kind = marks.Mistake
+		rejection.Text = "the submission was refused: " + err.Error()
 	} else {
-		trouble.Kind = marks.ForStaff
-		trouble.Text = "the submission could not be read: " + err.Error()
+		rejection.Kind = marks.ForStaff
+		rejection.Text = "the submission could not be read: " + err.Error()
 	}
-	return trouble
+	return rejection
 }
 
 // workElsewhere returns the warnings about a lab whose files are all stubs. places are other folders
@@ -234,8 +234,8 @@ func (c *Course) Date(h intake.Source, lab *marks.Lab) intake.Source {
 	if sub.Files != nil {
 		h.Digest = sub.Digest()
 	}
-	if trouble := new(marks.Rejection); errors.As(err, &trouble) {
-		h.Faulty = strings.Join(append([]string{trouble.Text}, trouble.Lines...), ". ")
+	if rejection := new(marks.Rejection); errors.As(err, &rejection) {
+		h.Faulty = strings.Join(append([]string{rejection.Text}, rejection.Lines...), ". ")
 	} else if err != nil {
 		h.Faulty = err.Error()
 	}

@@ -43,15 +43,15 @@ const outOfMemory = "killed"
 
 // RunOnce runs one test in a process of its own. It keeps the files of the run's failures. If the run
 // cannot be executed, the verdict is Broken. RunOnce returns an error only if ctx is done.
-func (c *Course) RunOnce(ctx context.Context, bin *Binary, test marks.Test, shot marks.RunConfig) (marks.Outcome, error) {
-	run := marks.Run{Test: test, RunConfig: shot}
+func (c *Course) RunOnce(ctx context.Context, bin *Binary, test marks.Test, config marks.RunConfig) (marks.Outcome, error) {
+	run := marks.Run{Test: test, RunConfig: config}
 	dir := bin.leaves(run)
 	p, err := c.Execute(ctx, bin, []marks.Run{run}, dir, nil)
 	if ctx.Err() != nil {
-		return marks.Outcome{Test: test.Name, RunConfig: shot}, context.Cause(ctx)
+		return marks.Outcome{Test: test.Name, RunConfig: config}, context.Cause(ctx)
 	}
 	if err != nil {
-		o := marks.Outcome{Test: test.Name, RunConfig: shot}
+		o := marks.Outcome{Test: test.Name, RunConfig: config}
 		o.Break("could not run the test: " + c.Shorten(err.Error()))
 		return o, nil
 	}
@@ -62,7 +62,7 @@ func (c *Course) RunOnce(ctx context.Context, bin *Binary, test marks.Test, shot
 		f.Rule = "Memory"
 		f.Why = stack.Explain("fatal error: out of memory").Why
 	}
-	if o.Verdict == marks.Broken && shot.RealTime && p.Killed != "" {
+	if o.Verdict == marks.Broken && config.RealTime && p.Killed != "" {
 		f := &o.Failures[0]
 		f.Cause = marks.CauseUndecided // the program or the load of the computer may have caused it
 		f.Rule = "Timeout"

@@ -86,8 +86,8 @@ func (c *Course) wrongPackages(sub *intake.Submission, lab *marks.Lab) (lines []
 // errors; see [Course.Rest]. The warnings then include the errors.
 func (c *Course) VetParts(ctx context.Context, sub *intake.Submission, lab *marks.Lab) (warnings []string, err error) {
 	warnings, err = c.Vet(ctx, sub, lab)
-	if trouble := new(marks.Rejection); errors.As(err, &trouble) {
-		more, restErr := c.Rest(ctx, sub, lab, trouble)
+	if rejection := new(marks.Rejection); errors.As(err, &rejection) {
+		more, restErr := c.Rest(ctx, sub, lab, rejection)
 		if restErr == nil {
 			return more, nil
 		}
@@ -96,25 +96,25 @@ func (c *Course) VetParts(ctx context.Context, sub *intake.Submission, lab *mark
 	return warnings, err
 }
 
-// Rest removes the files that trouble names from sub, so that the parts that do not need them keep their
+// Rest removes the files that rejection names from sub, so that the parts that do not need them keep their
 // points. It compiles the remaining files with stubs in place of the removed ones, and also removes the files
 // that then have errors.
 //
 // Rest returns the errors and the warnings as warnings. It omits errors that appear only with the stubs,
 // because the student's program does not have them. If no file of the lab itself would remain, Rest leaves
-// sub unchanged and returns trouble.
+// sub unchanged and returns rejection.
 func (c *Course) Rest(
-	ctx context.Context, sub *intake.Submission, lab *marks.Lab, trouble *marks.Rejection,
+	ctx context.Context, sub *intake.Submission, lab *marks.Lab, rejection *marks.Rejection,
 ) (warnings []string, err error) {
-	rest, found := sub, trouble
-	var needs []string // the files with errors of their own, if their absence may have caused the trouble
+	rest, found := sub, rejection
+	var needs []string // the files with errors of their own, if their absence may have caused the rejection
 	for {
 		less, err := c.without(rest, lab, found, needs)
 		if err != nil {
 			return nil, err
 		}
 		if len(less.Files) == len(rest.Files) || len(lab.FilesOf(lab, less.Files)) == 0 {
-			return nil, trouble
+			return nil, rejection
 		}
 		rest = less
 		if needs == nil {
@@ -144,11 +144,11 @@ func (c *Course) Rest(
 	}
 }
 
-// without returns a submission without the files that a trouble names. It keeps files of another lab that do
+// without returns a submission without the files that a rejection names. It keeps files of another lab that do
 // not compile, because the tests also run on the reference of that lab. needs lists the files, removed
-// earlier, whose absence may have caused the trouble.
+// earlier, whose absence may have caused the rejection.
 func (c *Course) without(
-	sub *intake.Submission, lab *marks.Lab, trouble *marks.Rejection, needs []string,
+	sub *intake.Submission, lab *marks.Lab, rejection *marks.Rejection, needs []string,
 ) (*intake.Submission, error) {
 	rest := *sub
 	rest.Files = maps.Clone(sub.Files)
@@ -158,13 +158,13 @@ func (c *Course) without(
 	for _, name := range slices.Sorted(maps.Keys(sub.Files)) {
 		path := sub.Paths[name]
 		ofOtherLab := strings.Contains(name, "/")
-		if path == "" || ofOtherLab && trouble.Cause == marks.CauseCompile {
+		if path == "" || ofOtherLab && rejection.Cause == marks.CauseCompile {
 			continue
 		}
-		if slices.ContainsFunc(trouble.Lines, func(line string) bool { return strings.HasPrefix(line, path+":") }) {
+		if slices.ContainsFunc(rejection.Lines, func(line string) bool { return strings.HasPrefix(line, path+":") }) {
 			delete(rest.Files, name)
 			delete(rest.Paths, name)
-			refusal := marks.Refused{Path: path, Cause: trouble.Cause, Needs: strings.Join(needs, " and ")}
+			refusal := marks.Refused{Path: path, Cause: rejection.Cause, Needs: strings.Join(needs, " and ")}
 			rest.LeftOut = append(rest.LeftOut, refusal.LeftOut())
 		}
 	}

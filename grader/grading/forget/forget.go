@@ -93,7 +93,7 @@ func Run(ctx context.Context, course *runner.Course, o Options) error {
 		return err
 	}
 	f.addCopies(reports, others)
-	f.addFoldersWithoutCards(reports)
+	f.addFoldersWithoutGrades(reports)
 	f.addPlanned()
 	f.addDrafts(reports, others)
 	for _, r := range reports {
@@ -177,8 +177,8 @@ func (f *eraser) addDatabases(reports []*storedReport) {
 		if r.isDraft() {
 			addresses = []string{filepath.Join(r.dir, "..", "grader.db")}
 		}
-		if r.kept != nil {
-			addresses = append(addresses, locate.Short(string(r.kept.DB)))
+		if r.state != nil {
+			addresses = append(addresses, locate.Short(string(r.state.DB)))
 		}
 		if store.IsServer(f.DB) {
 			addresses = append(addresses, f.DB)
@@ -206,10 +206,10 @@ func (f *eraser) addDatabases(reports []*storedReport) {
 // addLists adds an erasure for each roster or extension list that contains the student.
 func (f *eraser) addLists(reports []*storedReport) {
 	for _, r := range reports {
-		if r.kept == nil {
+		if r.state == nil {
 			continue
 		}
-		for _, path := range append([]string{r.kept.Roster, r.kept.Extensions}, grading.ListCopies(r.dir)...) {
+		for _, path := range append([]string{r.state.Roster, r.state.Extensions}, grading.ListCopies(r.dir)...) {
 			find := func() []people.Row {
 				list, err := people.Read(path)
 				if err != nil {

@@ -39,8 +39,8 @@ func (f *eraser) addDrafts(reports []*storedReport, paths []string) {
 	}
 }
 
-// addFoldersWithoutCards adds erasures for the folders that are named after the student, and whose card was lost.
-func (f *eraser) addFoldersWithoutCards(reports []*storedReport) {
+// addFoldersWithoutGrades adds erasures for the folders that are named after the student, and whose grade was lost.
+func (f *eraser) addFoldersWithoutGrades(reports []*storedReport) {
 	for _, r := range reports {
 		for _, name := range []string{f.Student, f.person.Name, f.person.Login, f.person.Number, f.person.Email} {
 			dir := filepath.Join(r.dir, "staff", format.Slug(name))

@@ -23,8 +23,8 @@ import (
 func (f *eraser) remainingFiles(reports []*storedReport) (files []string) {
 	dirs := []string{f.In}
 	for _, r := range reports {
-		if r.kept != nil {
-			dirs = append(dirs, r.kept.Paths...)
+		if r.state != nil {
+			dirs = append(dirs, r.state.Paths...)
 		}
 	}
 	var text bytes.Buffer
@@ -47,7 +47,7 @@ func (f *eraser) remainingFiles(reports []*storedReport) (files []string) {
 func (f *eraser) printUnmatched(reports []*storedReport) {
 	student := people.Mentioned{Name: f.person.Name, IDs: []string{f.person.Number, f.person.Login, f.person.Email}}
 	for _, r := range reports {
-		index := people.NewMentions([]people.Mentioned{student}, r.handIns)
+		index := people.NewMentions([]people.Mentioned{student}, r.submissions)
 		for _, g := range r.grades {
 			if g.Roster == nil && g != r.grade && !slices.Contains(r.results, g) && len(index.In(g.Student)) > 0 {
 				fmt.Printf("not deleted: the submission %q in %s may also be the student's. If it is, run forget with that name too\n",

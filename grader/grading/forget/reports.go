@@ -29,13 +29,13 @@ type storedReport struct {
 	dir     string
 	record  *record.Record // empty for an unfinished report
 	student string         // the name or identifier that finds the student in this report
-	kept    *grading.State // nil for an unfinished report
+	state   *grading.State // nil for an unfinished report
 	grade   *marks.Grade   // the student's grade, or nil if the report contains none
 	listed  bool           // the student is in the record or on the roster, or has an extension
 
-	handIns []string       // the file or folder names of all students' submissions
-	grades  []*marks.Grade // all students' results
-	sources []string       // the paths from which they were read, even if the report doesn't own them
+	submissions []string       // the file or folder names of all students' submissions
+	grades      []*marks.Grade // all students' results
+	sources     []string       // the paths from which they were read, even if the report doesn't own them
 
 	origins  map[*marks.Grade]origin // of each element of grades
 	isSpared bool                    // the submission that grade was read from must not be deleted
@@ -69,14 +69,14 @@ func reportsBelow(ctx context.Context, dir string) (reports []*storedReport, res
 			if err := grading.Restore(ctx, path); err != nil {
 				return err
 			}
-			kept, err := grading.Read(path)
+			state, err := grading.Read(path)
 			if err != nil && disk.Exists(filepath.Join(path, grading.StateFile)) {
 				return err
 			}
-			cards, _ := fs.Glob(os.DirFS(path), "staff/*/"+record.GradeFile)
+			grades, _ := fs.Glob(os.DirFS(path), "staff/*/"+record.GradeFile)
 			if err == nil {
-				reports = append(reports, &storedReport{dir: path, kept: kept, sources: slices.Clone(kept.Paths)})
-			} else if len(cards) > 0 {
+				reports = append(reports, &storedReport{dir: path, state: state, sources: slices.Clone(state.Paths)})
+			} else if len(grades) > 0 {
 				reports = append(reports, &storedReport{dir: path})
 			}
 		}
@@ -117,7 +117,7 @@ func isSurely(a, b people.Person) bool {
 }
 
 func (r *storedReport) isTermApartFrom(other *storedReport) bool {
-	return r.kept != nil && other.kept != nil && r.record.Cohort(r.kept.Dates).IsTermApartFrom(other.record.Cohort(other.kept.Dates))
+	return r.state != nil && other.state != nil && r.record.Cohort(r.state.Dates).IsTermApartFrom(other.record.Cohort(other.state.Dates))
 }
 
 // isNamedAfterOnly reports whether a result merely has the student's name, as when a partner has kept their repository.
@@ -143,22 +143,22 @@ func authorsOf(g *marks.Grade) []people.Person {
 
 // read finds the student's result in a report.
 func (f *eraser) read(r *storedReport, reports []*storedReport) error {
-	if _, err := record.ReadGrades(r.dir); err != nil && r.kept != nil {
+	if _, err := record.ReadGrades(r.dir); err != nil && r.state != nil {
 		return err // the class pages couldn't be rewritten
 	}
 	grades, err := record.ReadAll(r.dir)
-	if err != nil && !disk.IsDamaged(err) { // see addFoldersWithoutCards
+	if err != nil && !disk.IsDamaged(err) { // see addFoldersWithoutGrades
 		return err
 	}
 	for _, g := range grades {
-		r.handIns = append(r.handIns, filepath.Base(record.OwnHandIn(r.dir, g)))
+		r.submissions = append(r.submissions, filepath.Base(record.OwnHandIn(r.dir, g)))
 	}
 	r.record.Name(grades)
 	r.grades = slices.Clone(grades)
-	if r.kept != nil && len(record.Matches(grades, r.student)) == 0 {
+	if r.state != nil && len(record.Matches(grades, r.student)) == 0 {
 		// An old report lacks identifiers that its roster may still contain.
 		unnamed := slices.DeleteFunc(slices.Clone(grades), func(g *marks.Grade) bool { return g.Roster != nil })
-		if roster, err := record.ReadRoster(r.kept.Roster); err == nil {
+		if roster, err := record.ReadRoster(r.state.Roster); err == nil {
 			roster.Name(unnamed)
 		}
 	}
@@ -179,7 +179,7 @@ func (f *eraser) read(r *storedReport, reports []*storedReport) error {
 	if i := slices.IndexFunc(grades, isPlanned); i >= 0 && found == nil {
 		found = []*marks.Grade{grades[i]}
 	}
-	// The report keeps the card of an attempt that counted until the staff chose another.
+	// The report keeps the grade of an attempt that counted until the staff chose another.
 	isDiscarded := func(g *marks.Grade) bool { return slices.Contains(f.discardedIn(r), g.Student) }
 	if current := slices.DeleteFunc(slices.Clone(found), isDiscarded); len(current) > 0 {
 		r.discarded = slices.DeleteFunc(found, func(g *marks.Grade) bool { return !isDiscarded(g) || len(authorsOf(g)) > 1 })
@@ -227,8 +227,8 @@ func (r *storedReport) erase(ctx context.Context, course *runner.Course, f *eras
 		return err
 	}
 	defer unlock()
-	if r.kept != nil {
-		if r.kept, err = grading.Read(r.dir); err != nil { // it may have changed since the search
+	if r.state != nil {
+		if r.state, err = grading.Read(r.dir); err != nil { // it may have changed since the search
 			return err
 		}
 		return r.rewrite(course, f)
@@ -270,10 +270,10 @@ func (r *storedReport) rewrite(course *runner.Course, f *eraser) error {
 	for _, g := range r.results {
 		names = append(names, g.Student, format.Plain(g.Student))
 	}
-	for student := range r.kept.Commit {
+	for student := range r.state.Commit {
 		if len(record.Matches(r.results, student)) > 0 {
 			names = append(names, student)
-			delete(r.kept.Commit, student)
+			delete(r.state.Commit, student)
 		}
 	}
 	mentionsStudent := func(line string) bool {
@@ -286,27 +286,27 @@ func (r *storedReport) rewrite(course *runner.Course, f *eraser) error {
 		return f.isMentionedIn([]byte(line)) || slices.ContainsFunc(names, isAboutCommit) ||
 			slices.ContainsFunc(f.discardedIn(r), isNamed)
 	}
-	r.kept.LeftOut = slices.DeleteFunc(r.kept.LeftOut, mentionsStudent)
-	r.kept.Paths = slices.DeleteFunc(r.kept.Paths, func(path string) bool {
+	r.state.LeftOut = slices.DeleteFunc(r.state.LeftOut, mentionsStudent)
+	r.state.Paths = slices.DeleteFunc(r.state.Paths, func(path string) bool {
 		isSubmission := r.grade != nil && path == locate.Absolute(r.grade.HandIn)
 		return isSubmission && !disk.Exists(path)
 	})
-	r.kept.Changed = slices.DeleteFunc(r.kept.Changed, r.hasSlug)
+	r.state.Changed = slices.DeleteFunc(r.state.Changed, r.hasSlug)
 	grades, err := record.ReadGrades(r.dir)
 	if err != nil {
 		return err
 	}
 	grades = slices.DeleteFunc(grades, func(g *marks.Grade) bool { return r.hasSlug(g.Slug) })
-	lab, err := marks.FindLab(course.Labs, r.kept.Lab)
+	lab, err := marks.FindLab(course.Labs, r.state.Lab)
 	if err != nil {
 		return err
 	}
 	if len(grades) > 0 {
 		lab = lab.Of(grades[0])
-	} else if some, err := r.kept.GradedLab(course); err == nil {
+	} else if some, err := r.state.GradedLab(course); err == nil {
 		lab = some
 	}
-	pages, err := r.kept.Pages(course, lab)
+	pages, err := r.state.Pages(course, lab)
 	if err != nil {
 		return err
 	}
@@ -338,7 +338,7 @@ func (r *storedReport) rewrite(course *runner.Course, f *eraser) error {
 		if err := change.MoveAside(grading.StateFile); err != nil {
 			return err
 		}
-		if err := errors.Join(r.kept.Write(), r.removeDecisions(change, pages.Record, f.person)); err != nil {
+		if err := errors.Join(r.state.Write(), r.removeDecisions(change, pages.Record, f.person)); err != nil {
 			return err
 		}
 		return pages.WriteWithin(change, grades)

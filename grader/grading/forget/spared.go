@@ -32,7 +32,7 @@ type sparedWork struct {
 
 // spareDoubtfulWork sets isSpared in each report whose submission isn't known to be this student's alone.
 func (f *eraser) spareDoubtfulWork(ctx context.Context, course *runner.Course, reports []*storedReport) {
-	claims := slices.DeleteFunc(slices.Clone(reports), func(r *storedReport) bool { return r.kept == nil || r.grade == nil })
+	claims := slices.DeleteFunc(slices.Clone(reports), func(r *storedReport) bool { return r.state == nil || r.grade == nil })
 	doubts := make(map[*storedReport]string)
 	for _, r := range claims {
 		doubts[r] = f.doubtAbout(ctx, course, r)
@@ -106,14 +106,14 @@ func (f *eraser) otherOnRoster(path string, work people.Team, reports []*storedR
 		if !slices.ContainsFunc(r.sources, func(source string) bool { return contains(source, path) }) {
 			continue
 		}
-		list, err := people.Read(r.kept.Roster)
+		list, err := people.Read(r.state.Roster)
 		if err != nil {
 			continue // there is none, or it is no longer there
 		}
 		own := list.RowsOf(r.student, f.person)
 		for _, row := range list.Rows {
 			if row.HandIn != "" && !slices.Contains(own, row) && len(people.Find(row, []people.Team{work})) > 0 {
-				return fmt.Sprintf("line %d of %s gives it to another student", row.Line, locate.Short(r.kept.Roster))
+				return fmt.Sprintf("line %d of %s gives it to another student", row.Line, locate.Short(r.state.Roster))
 			}
 		}
 	}
@@ -129,7 +129,7 @@ func (f *eraser) doubtAbout(ctx context.Context, course *runner.Course, r *store
 	}
 	onlyClaim := "only " + r.dir + " credits it to this student, and "
 	switch {
-	case len(r.kept.Paths) == 0:
+	case len(r.state.Paths) == 0:
 		return onlyClaim + "that report was moved or copied without its submissions"
 	case isNamedAfter(f.person), slices.ContainsFunc(g.Roster, isNamedAfter):
 	case slices.Contains(f.plan.Paths, path): // the interrupted command may have deleted the evidence
@@ -139,7 +139,7 @@ func (f *eraser) doubtAbout(ctx context.Context, course *runner.Course, r *store
 		if !continuesFetches(ctx, path, fetchesOf(g)) {
 			return onlyClaim + "that report graded another clone with the same name"
 		}
-	case r.kept.Location.HasFollowed && !r.hasGradedFiles(course):
+	case r.state.Location.HasFollowed && !r.hasGradedFiles(course):
 		return onlyClaim + "that report may have been moved or copied here without its submissions"
 	}
 	return ""
@@ -166,11 +166,11 @@ func continuesFetches(ctx context.Context, clone string, seen []commits.Span) bo
 // hasGradedFiles reports whether the student's submission still has the files that the report graded. It is false for a
 // repository, because forget has no sandbox in which to run git.
 func (r *storedReport) hasGradedFiles(course *runner.Course) bool {
-	lab, err := r.kept.GradedLab(course)
+	lab, err := r.state.GradedLab(course)
 	if err != nil {
 		return false
 	}
-	h, isFound := r.kept.SubmissionOf(r.grade, lab)
+	h, isFound := r.state.SubmissionOf(r.grade, lab)
 	graded := r.record.Submissions[record.Key(r.grade)].Files
 	return isFound && !h.IsRepository() && graded != "" && course.Date(h, lab).Digest == graded
 }
@@ -185,8 +185,8 @@ type origin struct {
 // for.
 func (r *storedReport) findOrigins(course *runner.Course) {
 	var found []intake.Source
-	if r.kept != nil && slices.ContainsFunc(r.grades, func(g *marks.Grade) bool { return g.Corrected != nil }) {
-		if lab, err := marks.FindLab(course.Labs, r.kept.Lab); err == nil {
+	if r.state != nil && slices.ContainsFunc(r.grades, func(g *marks.Grade) bool { return g.Corrected != nil }) {
+		if lab, err := marks.FindLab(course.Labs, r.state.Lab); err == nil {
 			found, _, _ = intake.Discover(existing(r.sources), lab.Dirs())
 		}
 	}

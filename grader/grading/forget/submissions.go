@@ -21,16 +21,16 @@ import (
 // the erasure of the clone, which a fetch would otherwise restore.
 func (f *eraser) addFetchRecords(reports []*storedReport) {
 	for _, r := range reports {
-		if r.kept == nil || r.isSpared {
+		if r.state == nil || r.isSpared {
 			continue
 		}
 		for _, g := range r.countedResults() {
 			name := filepath.Base(r.pathOf(g))
-			for _, clone := range r.kept.Paths { // each is a clone, or a folder of clones
+			for _, clone := range r.state.Paths { // each is a clone, or a folder of clones
 				if filepath.Base(clone) != name || disk.Exists(fetch.RecordFolder(filepath.Join(clone, name))) {
 					clone = filepath.Join(clone, name)
 				}
-				isNamesake := disk.Exists(fetch.RecordFolder(r.pathOf(g))) && len(r.kept.Paths) > 1 && !contains(r.pathOf(g), clone)
+				isNamesake := disk.Exists(fetch.RecordFolder(r.pathOf(g))) && len(r.state.Paths) > 1 && !contains(r.pathOf(g), clone)
 				if disk.Exists(fetch.RecordFolder(clone)) && !isNamesake { // two sections can each have a team1
 					f.addFetchRecord(clone)
 				}
@@ -51,10 +51,10 @@ func (f *eraser) addUngradedClones(reports []*storedReport) error {
 	folders := []string{f.Clones}
 	var graded []string
 	for _, r := range reports {
-		if r.kept != nil {
-			folders = append(folders, r.kept.Paths...)
+		if r.state != nil {
+			folders = append(folders, r.state.Paths...)
 		}
-		graded = append(graded, r.handIns...)
+		graded = append(graded, r.submissions...)
 	}
 	names := []string{f.Student, f.person.Name, f.person.Login, f.person.Number, f.person.Email}
 	names = slices.DeleteFunc(names, func(own string) bool { // a pair's repository may be named after one of them
@@ -96,16 +96,16 @@ func (f *eraser) addUngradedClones(reports []*storedReport) error {
 // addSubmissions adds an erasure for each submission that is the student's alone.
 func (f *eraser) addSubmissions(course *runner.Course, reports []*storedReport) {
 	for _, r := range reports {
-		if r.kept == nil || r.results == nil || r.isSpared {
+		if r.state == nil || r.results == nil || r.isSpared {
 			continue
 		}
 		find := func() *intake.Source {
-			lab, err := marks.FindLab(course.Labs, r.kept.Lab)
+			lab, err := marks.FindLab(course.Labs, r.state.Lab)
 			if err != nil {
 				return nil
 			}
 			for _, g := range r.countedResults() {
-				if h, isFound := r.kept.SubmissionOf(g, lab); isFound && f.mayErase(course, h.Path) {
+				if h, isFound := r.state.SubmissionOf(g, lab); isFound && f.mayErase(course, h.Path) {
 					return &h
 				}
 			}

@@ -14,24 +14,24 @@ import (
 func (f *eraser) restrictToOwnPaths(reports []*storedReport) {
 	var own []string
 	for _, r := range reports {
-		if r.kept == nil {
+		if r.state == nil {
 			continue
 		}
 		own = append(own, locate.Absolute(r.dir))
-		f.otherPaths = append(f.otherPaths, r.kept.Location.Others...)
-		paths := []*string{&r.kept.Roster, &r.kept.Extensions, (*string)(&r.kept.DB)}
-		for i := range r.kept.Paths {
-			paths = append(paths, &r.kept.Paths[i])
+		f.otherPaths = append(f.otherPaths, r.state.Location.Others...)
+		paths := []*string{&r.state.Roster, &r.state.Extensions, (*string)(&r.state.DB)}
+		for i := range r.state.Paths {
+			paths = append(paths, &r.state.Paths[i])
 		}
 		for _, path := range paths {
 			f.noteIfMissing(*path)
-			if r.kept.Location.Owns(*path) {
+			if r.state.Location.Owns(*path) {
 				own = append(own, *path)
 			} else {
 				*path = ""
 			}
 		}
-		r.kept.Paths = slices.DeleteFunc(r.kept.Paths, func(path string) bool { return path == "" })
+		r.state.Paths = slices.DeleteFunc(r.state.Paths, func(path string) bool { return path == "" })
 	}
 	f.otherPaths = slices.DeleteFunc(f.otherPaths, func(path string) bool { return slices.Contains(own, path) })
 }

@@ -1,3 +1,18 @@
+// Package deadline works out each submission's deadline from the course's dates, the extensions and the other lists of
+// the staff. Start with [Dates.Apply].
+//
+// A student's deadline comes from the first of these sources that sets one:
+//
+//  1. the list of extensions
+//  2. the column deadline of the roster
+//  3. an extension or a due date in Moodle's grading worksheet, if it is after the general deadline
+//  4. the general deadline: -deadline, or else course.yaml, or else the due date in the export or in the
+//     worksheet
+//
+// The deadline in course.yaml does not replace the extensions in an export, which are the due dates that are
+// later than its earliest one.
+//
+// For a group, the latest deadline of its members counts.
 package deadline
 
 import (
@@ -12,19 +27,6 @@ import (
 	"distlabs/grader/internal/sheet"
 	"distlabs/grader/people"
 )
-
-// A student's deadline comes from the first of these sources that sets one:
-//
-//  1. the list of extensions
-//  2. the column deadline of the roster
-//  3. an extension or a due date in Moodle's grading worksheet, if it is after the general deadline
-//  4. the general deadline: -deadline, or else course.yaml, or else the due date in the export or in the
-//     worksheet
-//
-// The deadline in course.yaml does not replace the extensions in an export, which are the due dates that are
-// later than its earliest one.
-//
-// For a group, the latest deadline of its members counts.
 
 // A Deadline is the deadline of a student or a group.
 type Deadline struct {
@@ -70,7 +72,7 @@ type UnmatchedRow struct {
 
 // A deadlineResolver holds the state of [Dates.Apply].
 //
-// Invariant: after setGeneral, Of and general have the same length, and index i refers to handIns[i] and
+// Invariant: after setGeneral, Of and general have the same length, and index i refers to sources[i] and
 // students[i], where these exist.
 type deadlineResolver struct {
 	Deadlines
@@ -78,7 +80,7 @@ type deadlineResolver struct {
 	zone     *time.Location
 	deadline time.Time // from the flag or from course.yaml, or zero
 	from     string    // the source of deadline
-	handIns  []intake.Source
+	sources  []intake.Source
 	students []people.Team // the students of each submission, then the students without one
 	roster   string        // the roster's file name
 
@@ -88,12 +90,12 @@ type deadlineResolver struct {
 }
 
 // Apply sets each submission's deadline, its submission time if a list gives one, and the revision to grade.
-// students must describe the students of each submission, in the order of handIns, followed by the students
+// students must describe the students of each submission, in the order of sources, followed by the students
 // without a submission. roster names the file that their rows come from.
-func (o *Dates) Apply(handIns []intake.Source, students []people.Team, roster string) (*Deadlines, error) {
+func (o *Dates) Apply(sources []intake.Source, students []people.Team, roster string) (*Deadlines, error) {
 	d := &deadlineResolver{
 		dates:         o,
-		handIns:       handIns,
+		sources:       sources,
 		students:      students,
 		roster:        roster,
 		deadlineLines: make(map[people.Member]string),
@@ -131,7 +133,7 @@ func (o *Dates) Apply(handIns []intake.Source, students []people.Team, roster st
 // setGeneral gives each student the deadline without extensions.
 func (d *deadlineResolver) setGeneral() {
 	var dues []time.Time
-	for _, h := range d.handIns {
+	for _, h := range d.sources {
 		if !h.Due.IsZero() {
 			dues = append(dues, h.Due)
 		}
@@ -139,12 +141,12 @@ func (d *deadlineResolver) setGeneral() {
 	if dues != nil {
 		d.dates.Due = slices.MinFunc(dues, time.Time.Compare)
 	}
-	d.Of = make([]Deadline, max(len(d.handIns), len(d.students)))
+	d.Of = make([]Deadline, max(len(d.sources), len(d.students)))
 	d.general = make([]time.Time, len(d.Of))
 	for i := range d.Of {
 		exported := d.dates.Due
-		if i < len(d.handIns) {
-			exported = d.handIns[i].Due
+		if i < len(d.sources) {
+			exported = d.sources[i].Due
 		}
 		switch {
 		case !d.deadline.IsZero():
@@ -170,7 +172,7 @@ func (d *deadlineResolver) shareInGroups() {
 	groups := make(map[string][]int)
 	for e, student := range d.rows {
 		name := cmp.Or(e.HandIn, e.Group)
-		if student.Of >= len(d.handIns) && name != "" && !e.HasNone() {
+		if student.Of >= len(d.sources) && name != "" && !e.HasNone() {
 			groups[name] = append(groups[name], student.Of)
 		}
 	}
@@ -196,14 +198,14 @@ func (d *deadlineResolver) compareWithPlatform() {
 			rows := d.students[i].Rows
 			own.Unconfirmed = slices.ContainsFunc(rows, func(row people.Row) bool {
 				// A student who is only missing from the export may have met both deadlines.
-				meetsBoth := i >= len(d.handIns) && !row.Submitted(d.zone).After(own.At.Add(d.dates.Grace))
+				meetsBoth := i >= len(d.sources) && !row.Submitted(d.zone).After(own.At.Add(d.dates.Grace))
 				// The partner of a student who has submitted may have no submission on the platform.
-				return row.IsOnTime() && !meetsBoth || row.IsOpen() && (i >= len(d.handIns) || row.IsDraft())
+				return row.IsOnTime() && !meetsBoth || row.IsOpen() && (i >= len(d.sources) || row.IsDraft())
 			}) && !slices.ContainsFunc(rows, people.Row.IsLate)
 		}
-		if i >= len(d.handIns) {
+		if i >= len(d.sources) {
 			own.Unconfirmed = own.Unconfirmed || d.dates.Due.After(time.Now())
-		} else if h := d.handIns[i]; !h.At.IsZero() && !h.At.After(h.Due) {
+		} else if h := d.sources[i]; !h.At.IsZero() && !h.At.After(h.Due) {
 			own.Unconfirmed = true
 		}
 	}
@@ -241,8 +243,8 @@ func (d *deadlineResolver) finish() error {
 			own.At = own.At.In(d.zone)
 		}
 	}
-	for i := range d.handIns {
-		h := &d.handIns[i]
+	for i := range d.sources {
+		h := &d.sources[i]
 		h.Deadline = d.Of[i].At
 		h.Grace = d.dates.Grace
 		if !h.At.IsZero() {

@@ -112,10 +112,10 @@ func (f *extensionsFile) afterNextDeadline(e entry, general time.Time) sheet.Con
 
 // lab returns the folder name of the graded lab, or "".
 func (f *extensionsFile) lab() string {
-	if len(f.handIns) == 0 || len(f.handIns[0].Labs) == 0 {
+	if len(f.sources) == 0 || len(f.sources[0].Labs) == 0 {
 		return ""
 	}
-	return f.handIns[0].Labs[0]
+	return f.sources[0].Labs[0]
 }
 
 // isSecondDeadline reports whether a column is understood as long as it agrees with the row's extension.

@@ -5,7 +5,7 @@
 //	class := fetch.Class{List: "repositories.txt", Folder: "submissions", Timeout: time.Minute}
 //	list, err := class.ReadList()
 //	err = class.Register(ctx, list)
-//	results := class.FetchAll(ctx, list.Repositories, say.Silent{})
+//	results := class.FetchAll(ctx, list.Repositories, format.Silent{})
 //
 // A fetch that fails or is interrupted records nothing, and the next one cleans up after it. A commit is on the disk
 // before the record names it. Several processes may fetch and grade at the same time.

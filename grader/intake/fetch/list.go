@@ -9,8 +9,6 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/dustin/go-humanize/english"
-
 	"distlabs/grader/internal/disk"
 	"distlabs/grader/internal/format"
 )
@@ -223,7 +221,7 @@ func enumerate[T any](items []T, describe func(T) string) string {
 	for _, item := range items {
 		words = append(words, describe(item))
 	}
-	return english.WordSeries(format.FirstFew(words, 10, "%d more"), "and")
+	return format.Series(format.FirstFew(words, 10, "%d more"), "and")
 }
 
 // groupBy groups lines by a key, in the order in which the keys first appear.

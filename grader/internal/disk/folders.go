@@ -1,4 +1,3 @@
-// Package disk provides the file operations that several packages of the grader share.
 package disk
 
 import (

@@ -6,14 +6,14 @@ import (
 	"regexp"
 )
 
-// LeftName matches the names of the files left by a run that a report may show. It matches no source files.
+// UntrustedName matches the names of the files left by a run that a report may show. It matches no source files.
 var UntrustedName = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9._-]*\.(html|txt|json|svg)$`)
 
 // maxRunFileBytes is the maximum size of such a file.
 const maxRunFileBytes = 64 << 20
 
-// ReadLeft reads a file that a run has left. It returns nil if the file is missing, is too large, or does not match
-// [LeftName]. The student's code could write to its folder, so ReadLeft neither follows links, which may lead to a
+// ReadUntrusted reads a file that a run has left. It returns nil if the file is missing, is too large, or does not match
+// [UntrustedName]. The student's code could write to its folder, so it neither follows links, which may lead to a
 // hidden test, nor reads devices.
 func ReadUntrusted(path string) ([]byte, error) {
 	if !UntrustedName.MatchString(filepath.Base(path)) {

@@ -1,4 +1,4 @@
-// Package say formats numbers, times, names and commands for messages, and shows the progress of a grading.
+// Package format formats numbers, times, names and commands for messages, and shows the progress of a grading.
 package format
 
 import (
@@ -47,6 +47,19 @@ func Plural(n int, word string) string {
 	return word + "s"
 }
 
+// Counted returns a number with a noun, such as "2 tests".
+func Counted(n int, noun string) string { return fmt.Sprintf("%d %s", n, Plural(n, noun)) }
+
+// Agreeing returns the wording that agrees with a count.
+func Agreeing(n int, singular, plural string) string { return english.PluralWord(n, singular, plural) }
+
+// Sentence capitalises a remark and ends it with a full stop.
+func Sentence(remark string) string {
+	letters := []rune(strings.TrimRight(remark, ".") + ".")
+	letters[0] = unicode.ToUpper(letters[0])
+	return string(letters)
+}
+
 // Round formats a duration, rounded to 10 ms if it is below ten seconds, and to whole seconds otherwise.
 func Round(d time.Duration) string {
 	if d >= 10*time.Second {
@@ -63,7 +76,7 @@ func Length(d time.Duration) string {
 	hours, minutes := int(rest/time.Hour), int(rest%time.Hour/time.Minute)
 	var parts []string
 	if days > 0 {
-		parts = append(parts, fmt.Sprintf("%d %s", days, Plural(days, "day")))
+		parts = append(parts, Counted(days, "day"))
 	}
 	if hours > 0 {
 		parts = append(parts, fmt.Sprintf("%d h", hours))
@@ -93,21 +106,4 @@ func Grader() string {
 func installed(program string) bool {
 	_, err := os.Stat(filepath.Join(filepath.Dir(program), "..", "share", "distlabs"))
 	return err == nil
-}
-
-// FirstFew returns at most the given number of items. If it leaves some out, it adds an item that counts them in the
-// format rest, such as "and %d more lines".
-func FirstFew(items []string, most int, rest string) []string {
-	if len(items) <= most {
-		return items
-	}
-	return append(items[:most:most], fmt.Sprintf(rest, len(items)-most))
-}
-
-// List joins the first few items with commas, as in "a, b, c" or "a, b, c and 4 more".
-func List(items []string, most int) string {
-	if len(items) <= most {
-		return strings.Join(items, ", ")
-	}
-	return english.WordSeries(FirstFew(items, most, "%d more"), "and")
 }

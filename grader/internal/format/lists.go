@@ -3,28 +3,31 @@ package format
 import (
 	"fmt"
 	"strings"
-	"unicode"
 
 	"github.com/dustin/go-humanize/english"
 )
 
-// series joins words as in "a, b and c".
+// Series joins words as in "a, b and c".
 func Series(words []string, conjunction string) string { return english.WordSeries(words, conjunction) }
 
-// counted returns a number with a noun, such as "2 tests".
-func Counted(n int, noun string) string { return fmt.Sprintf("%d %s", n, Plural(n, noun)) }
-
-// agreeing returns the wording that agrees with a count.
-func Agreeing(n int, singular, plural string) string { return english.PluralWord(n, singular, plural) }
-
-// sentence capitalises a remark and ends it with a full stop.
-func Sentence(remark string) string {
-	letters := []rune(strings.TrimRight(remark, ".") + ".")
-	letters[0] = unicode.ToUpper(letters[0])
-	return string(letters)
+// FirstFew returns at most the given number of items. If it leaves some out, it adds an item that counts them in the
+// format rest, such as "and %d more lines".
+func FirstFew(items []string, most int, rest string) []string {
+	if len(items) <= most {
+		return items
+	}
+	return append(items[:most:most], fmt.Sprintf(rest, len(items)-most))
 }
 
-// shortList lists the first few of some names.
+// List joins the first few items with commas, as in "a, b, c" or "a, b, c and 4 more".
+func List(items []string, most int) string {
+	if len(items) <= most {
+		return strings.Join(items, ", ")
+	}
+	return Series(FirstFew(items, most, "%d more"), "and")
+}
+
+// ShortList lists the first few of some names.
 func ShortList(names []string) string {
 	return Plain(strings.Join(FirstFew(names, 10, "and %d more"), "; "))
 }

@@ -1,9 +1,9 @@
-// Package shell formats the arguments of suggested commands, so that they also work if they start with a dash.
 package format
 
 import "strings"
 
-// ShellFlag returns a flag, such as "-student", with its value.
+// ShellFlag returns a flag, such as "-student", with its value, for a suggested command. It also works if the value
+// starts with a dash.
 func ShellFlag(name, value string) string {
 	if strings.HasPrefix(value, "-") {
 		return name + "=" + Quote(value)
@@ -11,7 +11,7 @@ func ShellFlag(name, value string) string {
 	return name + " " + Quote(value)
 }
 
-// ShellPath returns the argument for a file or folder.
+// ShellPath returns the argument for a file or folder, even if its name starts with a dash.
 func ShellPath(path string) string {
 	if strings.HasPrefix(path, "-") {
 		path = "./" + path

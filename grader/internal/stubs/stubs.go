@@ -1,4 +1,5 @@
-// Package stubs recognises stubs that someone has filled in, and finds the git commands that restore them.
+// Package stubs tells untouched stubs from files that someone has filled in, and finds the git commands that restore
+// the stubs.
 package stubs
 
 import (

@@ -1,7 +1,7 @@
-// Package change applies small changes to a correct program that imitate programmers' mistakes: a comparison
+// Package mutate applies small changes to a correct program that imitate programmers' mistakes: a comparison
 // uses < instead of <=, two statements are swapped, or an option is ignored.
 //
-//	p, err := change.Load(ctx, root, files, given)
+//	p, err := mutate.Load(ctx, root, files, given)
 //	for _, c := range p.Draw(p.Changes(usual), 300, seed) {
 //		files, ok := p.Apply(c)
 //	}

@@ -60,8 +60,8 @@ func (g *Grading) prepare(ctx context.Context, on marks.Base,
 		p.task = g.task(with.sum, on, lab, p.sub)
 		p.err = g.addBinaries(ctx, p, lab, scratch)
 	}
-	if trouble := new(marks.Rejection); p.task != nil && errors.As(p.err, &trouble) {
-		warnings, err := g.Course.Rest(ctx, p.sub, lab, trouble)
+	if rejection := new(marks.Rejection); p.task != nil && errors.As(p.err, &rejection) {
+		warnings, err := g.Course.Rest(ctx, p.sub, lab, rejection)
 		if p.err = err; err == nil {
 			p.warnings = warnings
 			p.task = g.task(with.sum, on, lab, p.sub)
@@ -172,7 +172,7 @@ func (g *Grading) build(ctx context.Context, p *prepared, lab *marks.Lab, scratc
 			return nil, err
 		}
 	}
-	if trouble := new(marks.Rejection); errors.As(err, &trouble) {
+	if rejection := new(marks.Rejection); errors.As(err, &rejection) {
 		if own := g.stubsCompile[p.on](); own != nil {
 			return nil, own
 		}
@@ -189,8 +189,8 @@ func (g *Grading) buildStubs(ctx context.Context, on marks.Base) (err error) {
 		}
 	}
 	_, err = g.suite(ctx, stubs, g.Lab, filepath.Join(g.Scratch, "stubs-on-"+string(on)), g.kinds()[0])
-	if trouble := new(marks.Rejection); errors.As(err, &trouble) {
-		return goversion.ExplainToStaff(fmt.Errorf("the hidden suite does not compile with the stubs either: %v", trouble.Lines))
+	if rejection := new(marks.Rejection); errors.As(err, &rejection) {
+		return goversion.ExplainToStaff(fmt.Errorf("the hidden suite does not compile with the stubs either: %v", rejection.Lines))
 	}
 	return err
 }

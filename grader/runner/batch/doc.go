@@ -21,10 +21,10 @@
 //
 // Four functions decide this, and each decides one thing:
 //
-//	Plan.Due     ../marks/plan.go      which runs are missing and can start now
-//	Task.chunks  task.go               which of them one worker executes
-//	Plan.Row     ../marks/plan.go      which of these share the next process
-//	RunSome      ../trial/schedule.go  which of these are repeated alone
+//	Plan.Due     marks/plan.go       which runs are missing and can start now
+//	Task.chunks  task.go             which of them one worker executes
+//	Plan.Row     marks/plan.go       which of these share the next process
+//	RunSome      runner/schedule.go  which of these are repeated alone
 //
 // An outcome is stored under a key of everything that it depends on (keys.go), so no run is executed twice.
 // Which runs are missing follows from the stored outcomes alone. So every process gets the same answer, and a

@@ -76,7 +76,7 @@ func (g *Grading) enqueueVersion(ctx context.Context, h intake.Source, scratch s
 	for _, p := range all {
 		if p.err == nil {
 			runnable = append(runnable, p)
-		} else if trouble := new(marks.Rejection); !errors.As(p.err, &trouble) && ctx.Err() == nil {
+		} else if rejection := new(marks.Rejection); !errors.As(p.err, &rejection) && ctx.Err() == nil {
 			q.Faults = append(q.Faults, sub.Student+": "+g.Course.Shorten(p.err.Error()))
 		}
 	}

@@ -316,9 +316,9 @@ func (s *submission) gradeOn(ctx context.Context, on marks.Base, sub *intake.Sub
 
 // score scores the results of a submission.
 func (g *Grading) score(p *prepared, results marks.Results) *marks.Grade {
-	var trouble *marks.Rejection
-	errors.As(p.err, &trouble)
-	grade := marks.Score(g.Lab, p.sub.Submitted(), g.Plan, p.warnings, results, trouble)
+	var rejection *marks.Rejection
+	errors.As(p.err, &rejection)
+	grade := marks.Score(g.Lab, p.sub.Submitted(), g.Plan, p.warnings, results, rejection)
 	grade.Sandbox = sandbox.InWords(g.Course.Sandbox)
 	grade.Harness = g.Course.Harness
 	grade.Go = p.version

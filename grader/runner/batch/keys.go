@@ -92,7 +92,7 @@ func codeOf(text []byte) string {
 // sources are the files that are compiled with a submission: the hidden suite, the packages
 // that it imports or that a submission may import, and the stubs.
 type sources struct {
-	sum   string            // a hash, with the toolchain and the packages that package trial imports
+	sum   string            // a hash, with the toolchain and the packages that package runner imports
 	texts map[string]string // by absolute path; "" for a missing file
 
 	version string // the version of Go
@@ -176,6 +176,6 @@ func suiteKey(c *runner.Course, sources string, lab *marks.Lab, on marks.Base, s
 }
 
 // runKey returns the key of one run of a suite.
-func runKey(suite string, test marks.Test, shot marks.RunConfig) string {
-	return keyOf(suite, test.Name, test.Plain, shot)
+func runKey(suite string, test marks.Test, config marks.RunConfig) string {
+	return keyOf(suite, test.Name, test.Plain, config)
 }

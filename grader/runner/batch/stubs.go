@@ -149,8 +149,8 @@ func (g *Grading) withoutFailures(ctx context.Context, suite *runner.Suite, test
 	}
 	var runs []marks.Run
 	for _, test := range tests { // a process with lost tests does not end with the first failure
-		shot := marks.Plan{Runs: 1}.Config(suite.Lab, test, 0)
-		runs = append(runs, marks.Run{Test: test, RunConfig: shot, Lost: []marks.Failure{}})
+		config := marks.Plan{Runs: 1}.Config(suite.Lab, test, 0)
+		runs = append(runs, marks.Run{Test: test, RunConfig: config, Lost: []marks.Failure{}})
 	}
 	p, err := g.Course.Execute(ctx, bin, runs, bin.Path+"-together", nil)
 	if err != nil {

@@ -232,12 +232,12 @@ func (t *Task) made(tests []marks.Test, known map[string]store.Result) (marks.Ma
 	for _, test := range tests {
 		made[test.Name] = make(map[int]marks.Outcome)
 		for run := range t.plan().RunsOf(test) {
-			shot := t.plan().Config(t.studentsLab(), test, run)
-			r, ok := known[runKey(t.Suite, test, shot)]
+			config := t.plan().Config(t.studentsLab(), test, run)
+			r, ok := known[runKey(t.Suite, test, config)]
 			if !ok {
 				continue
 			}
-			o, err := outcomeOf(r, shot)
+			o, err := outcomeOf(r, config)
 			if err != nil {
 				return nil, err
 			}
@@ -253,7 +253,7 @@ func (t *Task) runKey(test marks.Test, run int) string {
 
 // outcomeOf returns the outcome of a stored run. If the store returned it without its details, the outcome
 // holds only the fields that the score depends on.
-func outcomeOf(r store.Result, shot marks.RunConfig) (o marks.Outcome, err error) {
+func outcomeOf(r store.Result, config marks.RunConfig) (o marks.Outcome, err error) {
 	if r.Outcome != nil {
 		if err := json.Unmarshal(r.Outcome, &o); err != nil {
 			return o, fmt.Errorf("read the outcome of run %d of %s: %w", r.Run, r.Test, err)
@@ -261,7 +261,7 @@ func outcomeOf(r store.Result, shot marks.RunConfig) (o marks.Outcome, err error
 		return o, nil
 	}
 	o.Test = r.Test
-	o.RunConfig = shot
+	o.RunConfig = config
 	if r.Cause != "" {
 		o.Failures = []marks.Failure{{Cause: marks.Cause(r.Cause), Rule: r.Rule}}
 	}

@@ -30,7 +30,7 @@ const Attempts = 25
 type Do func(ctx context.Context, c Chunk, attempt int) (more bool, err error)
 
 // A Queue hands out chunks. All workers of one version of the grader share the queue of a server
-// (package server); another version could give other verdicts. The queue of a file (local.go) is in the memory of
+// (package postgres); another version could give other verdicts. The queue of a file (local.go) is in the memory of
 // the process.
 type Queue interface {
 	// Add adds chunks that are not in the queue yet. They are handed out in this order.

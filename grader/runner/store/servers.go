@@ -6,7 +6,7 @@ import (
 	"errors"
 )
 
-// Servers connects to database servers. Package store/server implements it.
+// Servers connects to database servers. Package postgres implements it.
 type Servers interface {
 	// Open connects to a server. For [Work], it creates the tables that are missing.
 	Open(ctx context.Context, address string, access Access, tables string) (*sql.DB, Server, error)
@@ -25,7 +25,7 @@ type Server interface {
 
 var servers Servers
 
-// errOnlyFiles is returned for a server's address if the program does not import package store/server.
+// errOnlyFiles is returned for a server's address if the program does not import package postgres.
 var errOnlyFiles = errors.New("this program can only open database files, not connect to servers")
 
 // Use registers s, which [Open] then uses to connect to servers. It must be called before any other function

@@ -1,6 +1,6 @@
 // Package store keeps the tasks of gradings, the outcomes of their runs and the files of failed runs in a
 // database. On one computer this is an SQLite file. Several computers use a PostgreSQL server, which also
-// stores the test binaries. Package store/server connects to it. A program that does not import this package
+// stores the test binaries. Package postgres connects to it. A program that does not import this package
 // can only open files, and compiles much faster.
 //
 // Each run has a key, and the first outcome that is recorded under a key is final. The queue of runs

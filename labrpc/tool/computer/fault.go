@@ -1,8 +1,9 @@
-// Package computer recognises errors of the go command that the computer causes, such as a full disk, so that they
-// are not mistaken for errors in a student's code. It also starts the go command so that it avoids some of these
-// errors, defines the flags with which all tests are built, and explains long compilations.
+// Package computer runs the go command, and recognises its errors that the computer causes, such as a full disk, so
+// that they are not mistaken for errors in a student's code. It also defines the flags with which all tests are built,
+// explains long compilations, lists the tested versions of Go, and tells students how to switch to one.
 //
-// The program lab uses this package before anything else is compiled, so it imports little.
+// The program lab uses this package before anything else is compiled, and when the rest of the course doesn't compile,
+// so it imports little.
 package computer
 
 import (

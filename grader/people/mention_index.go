@@ -1,10 +1,3 @@
-// Package mention finds the students whom a submission's name mentions, as in 20231001_AliceSmith_lab1.
-//
-//	index := mention.NewIndex(students, namesOfAllSubmissions)
-//	mentioned := index.In("20231001_AliceSmith_lab1")
-//
-// A name can mention a student who didn't write the submission, because numbers are mistyped and logins can be ordinary
-// words. So a mention may lead to a suggestion or a hold, but never to a match.
 package people
 
 import (
@@ -24,7 +17,14 @@ type Mentioned struct {
 	Submission string   // the name of the student's matched submission, with which a copy's name would begin
 }
 
-// An Mentions finds students in names. It identifies them by their positions in the argument of [NewIndex].
+// Mentions finds the students whom a submission's name mentions. It identifies them by their positions in the argument
+// of [NewMentions].
+//
+//	index := NewMentions(students, namesOfAllSubmissions)
+//	mentioned := index.In("20231001_AliceSmith_lab1")
+//
+// A name can mention a student who didn't write the submission, because numbers are mistyped and logins can be ordinary
+// words. So a mention may lead to a suggestion or a hold, but never to a match.
 type Mentions struct {
 	byPhrase     mentionTable
 	bySubmission mentionTable

@@ -1,5 +1,5 @@
-// Package lateday counts the calendar days after a deadline. A late day ends when the clock shows the deadline's time of
-// day again, so it can last 23 or 25 hours.
+// Package calendar parses deadlines and the lengths of extensions, and counts late days. It also compares times without
+// regard to their zones, and allows for the imprecise times of files.
 package calendar
 
 import (
@@ -9,7 +9,8 @@ import (
 
 const day = 24 * time.Hour
 
-// LateDays returns the late day that a time falls on, or 0 if it is on time.
+// LateDays returns the late day that a time falls on, or 0 if it is on time. Late days are calendar days: one ends when
+// the clock shows the deadline's time of day again, so it can last 23 or 25 hours.
 func LateDays(at, deadline time.Time) int {
 	if !at.After(deadline) {
 		return 0

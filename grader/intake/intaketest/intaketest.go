@@ -1,4 +1,4 @@
-// Package handintest creates submissions for tests: folders, archives, exports and git repositories.
+// Package intaketest creates submissions for tests: folders, archives, exports and git repositories.
 package intaketest
 
 import (

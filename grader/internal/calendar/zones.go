@@ -1,4 +1,3 @@
-// Package instant compares times without regard to their zones, and allows for the imprecise times of files.
 package calendar
 
 import "time"

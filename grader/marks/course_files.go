@@ -1,4 +1,3 @@
-// Package provided recognises the course's own files in a submission.
 package marks
 
 import "regexp"

@@ -1,7 +1,3 @@
-// Package groups recognises groups' uploads in a Canvas export.
-//
-// Canvas names a student's upload after the student, as in adlerada_7001_90001_raft.go. It names a group's upload after
-// the group, but with one member's ID, and doesn't mention the other members. So the name is the only sign of a group.
 package people
 
 import (
@@ -13,6 +9,9 @@ import (
 
 // IsUnlikeOwner reports whether an upload's name clearly isn't the name of the student whose ID it has. It returns false
 // if the names can't be compared. absent lists the students without a submission.
+//
+// Canvas names a student's upload after the student, as in adlerada_7001_90001_raft.go. It names a group's upload after
+// the group, but with one member's ID, and doesn't mention the other members. So the name is the only sign of a group.
 func IsUnlikeOwner(upload string, owner Person, absent []Person) bool {
 	named := []Team{{People: []Person{{Name: upload, Canvas: owner.Canvas}}}}
 	isIdentifier := Person{Name: upload}.Is(owner) || upload == "user"+owner.Canvas
@@ -65,8 +64,4 @@ func endsInNameOf(upload string, p Person) bool {
 
 func isLatin(name string) bool {
 	return !strings.ContainsFunc(name, func(r rune) bool { return unicode.IsLetter(r) && !unicode.Is(unicode.Latin, r) })
-}
-
-func withoutAccents(name string) string {
-	return strip(Fold(name))
 }

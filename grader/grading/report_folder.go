@@ -1,4 +1,3 @@
-// Package layout describes the parts of a report's folder that matter when it is changed.
 package grading
 
 import (
@@ -7,6 +6,7 @@ import (
 	"strings"
 )
 
+// These parts of a report's folder matter when it is changed.
 const (
 	// Draft holds the students' folders until a grading has finished.
 	Draft = "_draft"

@@ -1,4 +1,3 @@
-// Package goadvice tells the staff how to switch to a tested version of Go.
 package goversion
 
 import (
@@ -8,7 +7,7 @@ import (
 )
 
 // Newest returns the version to switch to.
-func Newest() string { return computer.Tested[len(computer.Tested)-1] }
+func Newest() string { return computer.Newest() }
 
 // PinCommand returns the shell command that selects [Newest]. The grader runs the first go command in the PATH with
 // GOTOOLCHAIN=local, so setting that variable alone would not affect an installed grader. The command clears

@@ -1,7 +1,3 @@
-// Package stubtext recognises a stub in which the student hasn't written any code.
-//
-// A student's copy may come from an earlier release, whose comments were worded differently, so comparing the bytes
-// isn't enough.
 package stubs
 
 import (
@@ -14,6 +10,9 @@ import (
 
 // Untouched reports whether a file differs from its stub only in white space and in the wording of its comments.
 // A comment in a new place counts as a change.
+//
+// A student's copy may come from an earlier release, whose comments were worded differently, so comparing the bytes
+// isn't enough.
 func Untouched(file, stub []byte) bool {
 	nextInFile, nextInStub := tokensOf(file), tokensOf(stub)
 	for {

@@ -1,4 +1,4 @@
-// Package trialtest provides a small course for tests, and limits how much they do.
+// Package runnertest provides a small course for tests, and limits how much they do.
 //
 // make test runs the tests with -short, which leaves out those that call [Slow]. make test-all runs them without
 // it, and then runs those whose names begin with TestCostly with the flag -all.

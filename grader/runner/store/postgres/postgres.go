@@ -1,4 +1,4 @@
-// Package server connects the store to a PostgreSQL server, which several computers can share. Importing the
+// Package postgres connects the store to a PostgreSQL server, which several computers can share. Importing the
 // package registers it with package store.
 package postgres
 

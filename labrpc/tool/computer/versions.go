@@ -1,6 +1,3 @@
-// Package toolchain lists the tested versions of Go, and tells students how to switch to one.
-//
-// The program lab needs this advice when the rest of the course doesn't compile, so the package imports little.
 package computer
 
 import (

@@ -1,9 +1,3 @@
-// Package skipped tells CI which tests of the sandboxes could not run. Without -v, go test prints "ok" for a package
-// whose tests were skipped, so a sandbox could go untested without anybody noticing.
-//
-//	if _, err := sandbox.Find(t.Context(), tier); err != nil {
-//		skipped.Because(t, "this sandbox does not work here: %v", err)
-//	}
 package ci
 
 import (
@@ -17,7 +11,12 @@ import (
 // listVariable names the file in which .ci/run collects the skipped tests, one on each line.
 const listVariable = "DISTLABS_SKIPPED"
 
-// Skip skips a test. In CI, it also adds the test and the first line of the reason to CI's list.
+// Skip skips a test. In CI, it also adds the test and the first line of the reason to CI's list. Without -v, go
+// test prints "ok" for a package whose tests were skipped, so a sandbox could go untested without anybody noticing.
+//
+//	if _, err := sandbox.Find(t.Context(), tier); err != nil {
+//		ci.Skip(t, "this sandbox does not work here: %v", err)
+//	}
 func Skip(t testing.TB, format string, args ...any) {
 	t.Helper()
 	reason := fmt.Sprintf(format, args...)
