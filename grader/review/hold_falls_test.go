@@ -1,4 +1,4 @@
-package report
+package review_test
 
 import (
 	"slices"
@@ -123,7 +123,7 @@ func TestWhichFallsAreHeld(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			c := uploadedClass(t).gradeAgain(tc.change)
 			require.Equal(t, !tc.isHeld, c.isUploaded())
-			require.Equal(t, tc.isHeld, c.finalities()[0].next().cause == review.fallen)
+			require.Equal(t, tc.isHeld, c.FirstCause() == review.Fallen)
 		})
 	}
 }
@@ -133,7 +133,7 @@ func TestAFallSaysThatTheFilesWereCorrected(t *testing.T) {
 		c.ada.Corrected = new(marks.Corrected)
 		stricter(c)
 	})
-	c.requireHeld(review.fallen.reason)
+	c.requireHeld(review.Fallen.Reason())
 	page := readFile(t, c.Out, "index.html")
 	require.Contains(t, page, "with the corrected files")
 	require.NotContains(t, page, "same files")
@@ -141,7 +141,7 @@ func TestAFallSaysThatTheFilesWereCorrected(t *testing.T) {
 
 func TestAFallStaysHeldUntilItIsSettled(t *testing.T) {
 	c := uploadedClass(t).gradeAgain(stricter).gradeAgain(stricter)
-	c.requireHeld(review.fallen.reason)
+	c.requireHeld(review.Fallen.Reason())
 
 	c = c.gradeAgain(func(c *toyClass) {
 		c.facts.Setup.Scoring = "other"
@@ -228,7 +228,7 @@ func TestAnAcceptanceCoversOnlyWhatTheStaffSaw(t *testing.T) {
 	c.confirm("")
 	require.Contains(t, readFile(t, c.Out, review.InCanvas.File), "ben,")
 	c.confirm("ada")
-	c.requireHeld(review.fallen.reason)
+	c.requireHeld(review.Fallen.Reason())
 	c.confirm("ada")
 	c.requireHeld("")
 	c.gradeAgain(staleAndStricter).requireHeld("")
@@ -254,7 +254,7 @@ func TestAFinalGradeOutlastsAnIncompleteGrading(t *testing.T) {
 		"withheld points": func(c *toyClass) { c.ada.BreakAll("the disk is full") },
 	} {
 		t.Run(name, func(t *testing.T) {
-			uploadedClass(t).gradeAgain(incomplete).gradeAgain(stricter).requireHeld(review.fallen.reason)
+			uploadedClass(t).gradeAgain(incomplete).gradeAgain(stricter).requireHeld(review.Fallen.Reason())
 		})
 	}
 }
@@ -278,7 +278,7 @@ func TestFallsWaitForTheQuestionAboutGroups(t *testing.T) {
 	c.Doubts.HoldsZeros = true
 	stricter(c)
 	c.write()
-	require.Contains(t, c.fallAdvice("STUDENT"), "-replace STUDENT")
+	require.Contains(t, c.FallAdvice("STUDENT"), "-replace STUDENT")
 	c.confirm("")
 	require.False(t, c.isUploaded())
 	c.confirm("")
@@ -290,7 +290,7 @@ func TestAnAcceptedTimeLeavesTheClassPage(t *testing.T) {
 		c.facts.RejectedTime = "now Monday, but these files were submitted on Sunday"
 		c.ada.Doubts = []string{c.facts.RejectedTime}
 	})
-	c.requireHeld(review.newTime.reason)
+	c.requireHeld(review.NewTime.Reason())
 	c.confirm("ada")
 	require.NotContains(t, readFile(t, c.Out, "index.html"), `id="decisions"`)
 }

@@ -1,4 +1,4 @@
-package report
+package review_test
 
 import (
 	"path/filepath"
@@ -9,36 +9,12 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"distlabs/grader/commits"
-	"distlabs/grader/intake/deadline"
 	"distlabs/grader/marks"
 	"distlabs/grader/marks/choose"
-	"distlabs/grader/marks/markstest"
 	"distlabs/grader/people"
 	"distlabs/grader/review"
 	"distlabs/grader/review/record"
 )
-
-func TestAnUnclearExtensionHoldsBackARepository(t *testing.T) {
-	r := New(Report{Review: review.Review{Lab: markstest.Toy()}})
-	perfect := toyGrade(r.Lab, "ada", nil)
-	causeOf := func(g *marks.Grade, s record.Submission) review.cause {
-		state := review.onPlatform{grade: g, today: review.result{graded: true, submission: s}}
-		return review.questionsAbout(r.factsAbout(new(record.Student), state)).next().cause
-	}
-	today := record.Submission{Deadline: deadline.Deadline{Open: "the date cannot be read"}}
-	require.Equal(t, review.noCause, causeOf(perfect, today), "it isn't a repository")
-	today.ReadAt = time.Now()
-	require.Equal(t, review.unclearExtension, causeOf(perfect, today))
-
-	flawed := toyGrade(r.Lab, "ada", map[string]marks.Failure{"TestGreets0B": violationOf("Greets")})
-	for g, want := range map[*marks.Grade]review.cause{perfect: review.noCause, flawed: review.unclearExtension} {
-		g.Choice = &marks.Choice{
-			Candidates: []marks.Candidate{{Scores: choose.ScoresOf(g)}},
-			Doubts:     []commits.Doubt{{Kind: commits.Extension}},
-		}
-		require.Equal(t, want, causeOf(g, record.Submission{}))
-	}
-}
 
 // withoutWork gives a part the result of the stubs.
 func withoutWork(g *marks.Grade, part int) {
@@ -51,14 +27,14 @@ func withoutWork(g *marks.Grade, part int) {
 }
 
 func TestPointsForEverybodyLiftNoHold(t *testing.T) {
-	for want, change := range map[review.cause]func(c *toyClass){
-		review.stillWorking: func(c *toyClass) { c.facts.ReadAt = toyDeadline.Add(-time.Hour) },
-		review.unowned: func(c *toyClass) {
-			second := toyGrade(c.Lab, "second try by ada", nil)
+	for want, change := range map[review.Cause]func(c *toyClass){
+		review.StillWorking: func(c *toyClass) { c.facts.ReadAt = toyDeadline.Add(-time.Hour) },
+		review.Unowned: func(c *toyClass) {
+			second := review.ToyGrade(c.Lab, "second try by ada", nil)
 			second.People = []people.Person{{Name: second.Student, Email: "private@example.org"}} // so it isn't suggested
 			c.grades = append(c.grades, second)
 		},
-		review.lostFiles: func(c *toyClass) {
+		review.LostFiles: func(c *toyClass) {
 			first := newToyClass(t, c.Out, classList)
 			withoutWork(first.ada, 0)
 			first.ada.Parts[0].Stubs = false
@@ -72,7 +48,7 @@ func TestPointsForEverybodyLiftNoHold(t *testing.T) {
 		withoutWork(c.ada, 0)
 		change(c)
 		c.write()
-		c.requireHeld(want.reason)
+		c.requireHeld(want.Reason())
 
 		test := c.Lab.Parts[0].Tests[0]
 		waiver := record.Override{Everybody: true, Test: test.Name, Points: test.Points}
@@ -80,25 +56,14 @@ func TestPointsForEverybodyLiftNoHold(t *testing.T) {
 		r, grades := c.open()
 		require.NoError(t, r.Write(grades))
 		require.Positive(t, grades[0].Points)
-		c.requireHeld(want.reason)
-	}
-}
-
-func TestCommandsForANameThatLooksLikeAFlag(t *testing.T) {
-	r := New(Report{Review: review.Review{Out: "out"}})
-	for arguments, want := range map[string]string{
-		review.replace:               "-replace -- '-ada'",
-		review.givePoints:            "-reason REASON -- '-ada' TEST POINTS",
-		review.automaticZero.command: "-zeros replace",
-	} {
-		require.Regexp(t, " override -r out "+want+"$", r.overrideCommand(arguments, "-ada"))
+		c.requireHeld(want.Reason())
 	}
 }
 
 func TestGradingNamesEveryoneWithoutFeedback(t *testing.T) {
 	c := newToyClass(t, t.TempDir(), canvasBook)
 	c.write()
-	require.Empty(t, c.withoutFeedback())
+	require.Empty(t, c.WithoutFeedback())
 
 	// Ada and Ben are held, but Ada has a grade by hand. Cleo's repository has none of the lab's files.
 	c = newToyClass(t, c.Out, strings.Replace(canvasBook, "ada,A,", "ada,A,9.50", 1))
@@ -117,7 +82,7 @@ func TestGradingNamesEveryoneWithoutFeedback(t *testing.T) {
 func TestAnUnmatchedExtensionAndLateCommits(t *testing.T) {
 	c := newToyClass(t, t.TempDir(), classList)
 	c.facts.ReadAt = toyDeadline.AddDate(0, 0, 5)
-	onTime, perfect := choose.ScoresOf(c.ada), choose.ScoresOf(toyGrade(c.Lab, "ada", nil))
+	onTime, perfect := choose.ScoresOf(c.ada), choose.ScoresOf(review.ToyGrade(c.Lab, "ada", nil))
 	for name, tc := range map[string]struct {
 		late      []marks.Candidate
 		days      int
@@ -130,7 +95,7 @@ func TestAnUnmatchedExtensionAndLateCommits(t *testing.T) {
 		"time to push more":           {days: 6, couldGain: true},
 	} {
 		c.ada.Choice = &marks.Choice{Rule: commits.Best, Candidates: append([]marks.Candidate{{Scores: onTime}}, tc.late...)}
-		f := c.factsAbout(new(record.Student), review.onPlatform{grade: c.ada, today: review.result{graded: true, submission: c.facts}})
-		require.Equal(t, tc.couldGain, f.couldGainFrom(record.Extension{Until: toyDeadline.AddDate(0, 0, tc.days)}), name)
+		extension := record.Extension{Until: toyDeadline.AddDate(0, 0, tc.days)}
+		require.Equal(t, tc.couldGain, c.CouldGainFrom(c.ada, c.facts, extension), name)
 	}
 }

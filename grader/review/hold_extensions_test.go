@@ -1,4 +1,4 @@
-package report
+package review_test
 
 import (
 	"fmt"
@@ -17,15 +17,6 @@ import (
 	"distlabs/grader/report/reporttest"
 	"distlabs/grader/review/record"
 )
-
-func readRoster(t *testing.T, text string) *record.Roster {
-	t.Helper()
-	file := filepath.Join(t.TempDir(), "roster.csv")
-	require.NoError(t, os.WriteFile(file, []byte(text), 0o644))
-	r, err := record.ReadRoster(file)
-	require.NoError(t, err)
-	return r
-}
 
 // A list of extensions can name students by everything that the roster knows about them. The submissions are from
 // Moodle, which names only the student or the group.

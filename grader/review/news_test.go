@@ -1,4 +1,4 @@
-package report
+package review_test
 
 import (
 	"strings"
@@ -8,6 +8,7 @@ import (
 
 	"distlabs/grader/marks"
 	"distlabs/grader/marks/markstest"
+	"distlabs/grader/report"
 	"distlabs/grader/review"
 )
 
@@ -15,9 +16,9 @@ import (
 // ada, ben and cleo: p if all tests pass, f if all fail, and ? if it was stopped before they ran.
 func newsAfter(t *testing.T, gradings string) string {
 	lab, out := markstest.Toy(), t.TempDir()
-	var r *Report
+	var r *report.Report
 	for grading := range strings.FieldsSeq(gradings) {
-		r = New(Report{Review: review.Review{Out: out, Lab: lab, Stopped: strings.Contains(grading, "?")}, Plan: marks.Plan{Runs: 1}})
+		r = report.New(report.Report{Review: review.Review{Out: out, Lab: lab, Stopped: strings.Contains(grading, "?")}, Plan: marks.Plan{Runs: 1}})
 		var grades []*marks.Grade
 		for i, letter := range grading {
 			var o marks.Outcome

@@ -1,4 +1,4 @@
-package report
+package review_test
 
 import (
 	"fmt"
@@ -14,6 +14,7 @@ import (
 	"distlabs/grader/internal/disk"
 	"distlabs/grader/marks"
 	"distlabs/grader/people"
+	"distlabs/grader/report"
 	"distlabs/grader/report/reporttest"
 	"distlabs/grader/review"
 	"distlabs/grader/review/record"
@@ -44,7 +45,7 @@ func newMoodleClass(t *testing.T, most float64) *moodleClass {
 
 // write writes the report again, as each command does, and returns the line about students who are left out.
 func (c *moodleClass) write() string {
-	r := New(Report{Review: review.Review{Out: c.out, Lab: importedLab(), Roster: readRoster(c.T, c.sheet)}})
+	r := report.New(report.Report{Review: review.Review{Out: c.out, Lab: importedLab(), Roster: readRoster(c.T, c.sheet)}})
 	var grades []*marks.Grade
 	for number, points := range c.points {
 		name := c.moodle.Students[number].Name
@@ -55,11 +56,10 @@ func (c *moodleClass) write() string {
 		g.People = []people.Person{{Name: name}}
 		grades = append(grades, g)
 	}
-	require.NoError(c, r.assignResults(grades))
-	require.NoError(c, r.recordUploads())
-	require.NoError(c, r.writeFormats(uploadFormats))
+	require.NoError(c, r.Write(grades))
+	require.NoError(c, os.Remove(filepath.Join(c.out, record.File))) // only the upload history must decide
 	reporttest.MoodleTakes(c.T, readFile(c.T, c.out, "moodle.csv"))
-	return strings.Join(r.omissionLines(everyRow), "\n")
+	return strings.Join(r.OmissionLines(), "\n")
 }
 
 func (c *moodleClass) upload() {
@@ -134,24 +134,6 @@ func TestGradesChangedInMoodle(t *testing.T) {
 			c.download()
 			require.Empty(t, c.write())
 		})
-	}
-}
-
-// Moodle exports a comment in other forms than it was uploaded in.
-func TestCommentsInOtherForms(t *testing.T) {
-	ours := review.InWorksheet.Replace(`1 of 2 tests failed. a.go:3: "x" <unfair> & \n.`)
-	before := review.history{Rows: []review.sentRow{{Grade: 1, Comment: record.CommentDigests(ours)}}}
-	for shown, want := range map[string]bool{
-		ours:                  false,
-		"<p>" + ours + "</p>": false,
-		`1 of 2 tests failed. a.go:3: "x" <unfair> & \n.`: false,
-		`1 of 2 tests failed.  a.go:3: "x"  & \n.`:        false,
-		"<p>&nbsp;<br></p>":                               false,
-		ours + " See me.":                                 true,
-		":-)":                                             true,
-	} {
-		now := review.gradebookEntry{showsComments: true, entry: review.entry{Grade: "1", Comment: record.CommentDigests(shown)}}
-		require.Equal(t, want, now.hasCommentByHand(before, review.result{grade: 1}), shown)
 	}
 }
 

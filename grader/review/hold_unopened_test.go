@@ -1,4 +1,4 @@
-package report
+package review_test
 
 import (
 	"testing"
@@ -17,9 +17,9 @@ func TestUnreadWorkHoldsAGradeThatCouldRise(t *testing.T) {
 	}{
 		"all points":                {points: 2},
 		"all points with the bonus": {bonusParts: []int{1}, points: 2},
-		"a bonus is missing":        {bonusParts: []int{1}, points: 1, reason: review.unopened.reason},
-		"only bonus parts":          {bonusParts: []int{0, 1}, points: 1, reason: review.unopened.reason},
-		"a late penalty":            {points: 2, daysLate: 1, reason: review.unopened.reason},
+		"a bonus is missing":        {bonusParts: []int{1}, points: 1, reason: review.Unopened.Reason()},
+		"only bonus parts":          {bonusParts: []int{0, 1}, points: 1, reason: review.Unopened.Reason()},
+		"a late penalty":            {points: 2, daysLate: 1, reason: review.Unopened.Reason()},
 	} {
 		t.Run(name, func(t *testing.T) {
 			c := newToyClass(t, t.TempDir(), canvasBook)

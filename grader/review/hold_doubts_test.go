@@ -1,4 +1,4 @@
-package report
+package review_test
 
 import (
 	"errors"
@@ -37,31 +37,31 @@ func TestADoubtIsOneDecision(t *testing.T) {
 		require.NoError(t, err)
 		require.NoError(t, c.Store())
 		require.Len(t, c.Agenda().Questions(), 1, kind)
-		require.Equal(t, 1, c.openCases(), kind)
+		require.Equal(t, 1, c.OpenCases(), kind)
 		require.Equal(t, 1, strings.Count(strings.Join(c.News(), "\n"), "-replace everybody "+string(kind)), kind)
 
 		c.Opened = true
 		_, err = c.ConfirmForClass(c.grades, kind)
 		require.NoError(t, err)
-		require.Len(t, c.rowsWith(review.InCanvas, review.noCause), 3, kind)
+		require.Len(t, c.Rows(review.InCanvas), 3, kind)
 	}
 }
 
 func TestADoubtHoldsOnlyPointsThatItCouldChange(t *testing.T) {
 	c := newToyClass(t, t.TempDir(), classList)
 	c.submit(c.ada, 2)
-	require.False(t, review.dependsOn(c.ada, doubt.Doubt{Kind: doubt.DayOnly, Penalty: 2}))
-	require.True(t, review.dependsOn(c.ada, doubt.Doubt{Kind: doubt.DayOnly, Penalty: 1}))
+	require.False(t, review.DependsOn(c.ada, doubt.Doubt{Kind: doubt.DayOnly, Penalty: 2}))
+	require.True(t, review.DependsOn(c.ada, doubt.Doubt{Kind: doubt.DayOnly, Penalty: 1}))
 	c.ada.Points, c.ada.Lateness.Points = 0, 1 // the penalty has taken everything
-	require.False(t, review.dependsOn(c.ada, doubt.Doubt{Kind: doubt.DayOnly, Penalty: 5}))
+	require.False(t, review.DependsOn(c.ada, doubt.Doubt{Kind: doubt.DayOnly, Penalty: 5}))
 
 	loose := doubt.Doubt{Kind: doubt.LooseFiles, About: []string{"greet.go"}}
-	require.False(t, review.dependsOn(toyGrade(c.Lab, "dan", nil), loose))
+	require.False(t, review.DependsOn(review.ToyGrade(c.Lab, "dan", nil), loose))
 	ben := c.grades[1]
 	ben.Corrected = &marks.Corrected{Files: []string{"counter.go"}}
-	require.True(t, review.dependsOn(ben, loose))
+	require.True(t, review.DependsOn(ben, loose))
 	ben.Corrected.Files = loose.About
-	require.False(t, review.dependsOn(ben, loose))
+	require.False(t, review.DependsOn(ben, loose))
 }
 
 // Accepting one kind of doubt leaves the others open, even if the command is repeated.
@@ -92,7 +92,7 @@ func TestAnOldGradebookLeavesRowsOut(t *testing.T) {
 		return c
 	}
 	hoursPass := func(c *toyClass, n time.Duration) {
-		for _, h := range c.Uploads.all.Histories {
+		for _, h := range c.Uploads.Histories() {
 			h.UnseenSince = h.UnseenSince.Add(-n * time.Hour)
 			for i := range h.Rows {
 				h.Rows[i].At = h.Rows[i].At.Add(-n * time.Hour)
@@ -107,13 +107,13 @@ func TestAnOldGradebookLeavesRowsOut(t *testing.T) {
 	hoursPass(c, 7)
 	for range 2 { // every command says so
 		c = command(100, 0)
-		require.Empty(t, c.rowsWith(review.InCanvas, review.noCause))
+		require.Empty(t, c.Rows(review.InCanvas))
 		c.requireHeld("")
-		require.Equal(t, 1, c.openCases())
+		require.Equal(t, 1, c.OpenCases())
 		news := c.News()
 		require.Regexp(t, `leaves out 3 grades.* of ada are NOT UPLOADED.* override .*-roster FILE$`, news[len(news)-2])
 	}
-	require.Len(t, command(0, 0).rowsWith(review.InCanvas, review.noCause), 3)
+	require.Len(t, command(0, 0).Rows(review.InCanvas), 3)
 }
 
 func rosterSavedAt(t *testing.T, text string, at time.Time) *record.Roster {
