@@ -209,12 +209,12 @@ func TestMixOfTheTable(t *testing.T) {
 		for test := range lab.Tests() {
 			runs, races := plan.RunsOf(test), 0
 			for run := range runs {
-				shot := plan.Config(lab, test, run)
-				if shot.Race {
+				config := plan.Config(lab, test, run)
+				if config.Race {
 					races++
 				}
-				require.Equal(t, shot.Race, shot.Processors == 2, test.Name)
-				require.Equal(t, test.RealTime && run == runs-1, shot.RealTime, test.Name)
+				require.Equal(t, config.Race, config.Processors == 2, test.Name)
+				require.Equal(t, test.RealTime && run == runs-1, config.RealTime, test.Name)
 			}
 			want := 1
 			if test.RealTime {

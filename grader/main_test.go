@@ -29,7 +29,7 @@ func TestMain(m *testing.M) {
 	testscript.Main(m, map[string]func(){"grader": main})
 }
 
-// TestScripts runs the commands that need the real course. The scripts in internal/cli/testdata test all others.
+// TestScripts runs the commands that need the real course. The scripts in cli/testdata test all others.
 func TestScripts(t *testing.T) { runScripts(t, "testdata/scripts") }
 
 func TestCostlyScripts(t *testing.T) {

@@ -113,7 +113,7 @@ func (r *replayCommand) Run(ctx context.Context, course *runner.Course, scratch 
 	if err != nil {
 		return err
 	}
-	run := marks.Run{Test: test, RunConfig: r.shot()}
+	run := marks.Run{Test: test, RunConfig: r.config()}
 	runDir := filepath.Join(scratch.path, "left")
 	shown, tally, err := repeatRun(ctx, course, bin, run, runDir)
 	if err != nil {
@@ -186,8 +186,8 @@ func repeatRun(
 	return shown, tally, err
 }
 
-// shot returns the seed and the conditions of the run.
-func (r *replayCommand) shot() marks.RunConfig {
+// config returns the seed and the conditions of the run.
+func (r *replayCommand) config() marks.RunConfig {
 	return marks.RunConfig{Seed: r.Seed, Race: r.Race, Processors: r.Processors, RealTime: r.RealTime}
 }
 
@@ -248,7 +248,7 @@ func (r *replayCommand) String() string {
 	repeat := marks.Repeat{
 		Lab:       r.Lab,
 		Test:      r.Test,
-		RunConfig: r.shot(),
+		RunConfig: r.config(),
 		On:        r.On,
 		Student:   r.Student,
 		Revision:  r.Revision,

@@ -48,7 +48,7 @@ func TestRerunKnowsHowARunWasMade(t *testing.T) {
 		want := fourRuns.Config(lab, test, run)
 		got, err := replayFor(grace, lab, test.Name, want.Seed, fourRuns)
 		require.NoError(t, err)
-		require.Equal(t, want.Plain(), got.shot())
+		require.Equal(t, want.Plain(), got.config())
 	}
 
 	// The test has fewer runs today than in the report.
@@ -57,5 +57,5 @@ func TestRerunKnowsHowARunWasMade(t *testing.T) {
 	test.Cases = 5
 	got, err := replayFor(grace, lab, test.Name, last.Seed, fourRuns)
 	require.NoError(t, err)
-	require.Equal(t, last.Plain(), got.shot())
+	require.Equal(t, last.Plain(), got.config())
 }

@@ -56,7 +56,7 @@ func ShareNewestGradebook(counted, all []*Stored) error {
 // fileOf returns the roster from which the report has read a gradebook, or nil if it is gone.
 func (s *Stored) fileOf(book record.Gradebook) *record.Roster {
 	for _, path := range append(ListCopies(s.Out), s.Roster) {
-		if roster, err := record.ReadRoster(path); err == nil && record.GradebookOf(roster, s.Lab).Digest == book.Digest {
+		if roster, err := record.ReadRoster(path); err == nil && record.GradebookOf(roster, s.Lab, "").Digest == book.Digest {
 			return roster
 		}
 	}

@@ -15,7 +15,7 @@ import (
 	"distlabs/grader/marks"
 	"distlabs/grader/marks/settings"
 	"distlabs/labrpc/course"
-	"distlabs/labrpc/tool/goversion"
+	"distlabs/labrpc/tool/computer"
 )
 
 //go:embed README.md.tmpl
@@ -157,7 +157,7 @@ func (r *Release) readme() (err error) {
 }
 
 func (r *Release) readmeText(onSite bool) ([]byte, error) {
-	data := readmeData{Version: r.Version, Go: goversion.Newest(), Late: r.lateRules(), OnSite: onSite}
+	data := readmeData{Version: r.Version, Go: computer.Newest(), Late: r.lateRules(), OnSite: onSite}
 	data.Name, data.Contact = r.course.nameAndContact()
 	data.First, data.Part = r.start()
 	data.Schedule = r.course.Settings.Schedule(r.labs...)

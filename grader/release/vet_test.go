@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"distlabs/grader/internal/disk"
+	"distlabs/labrpc/tool/computer"
 	"distlabs/labrpc/tool/goversion"
 )
 
@@ -31,7 +32,7 @@ func TestVetStopsOnlyForGoTest(t *testing.T) {
 		alwaysTrue  = "package a\n\nfunc F() bool { return F != nil }\n"
 		wrongType   = "package a\n\nvar A int = true\n"
 	)
-	tested := goversion.Newest()
+	tested := computer.Newest()
 	for _, c := range []struct {
 		code, version, says string
 		stops, advises      bool

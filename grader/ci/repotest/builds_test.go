@@ -38,7 +38,7 @@ func TestMakeTestAvoidsExpensiveBuilds(t *testing.T) {
 	compiled := output(t, "sh", "-c", script)
 
 	drivers := regexp.MustCompile(`github\.com/(jackc|riverqueue)/\S+`)
-	require.Empty(t, drivers.FindString(compiled), "import store/server only in files with the constraint !maketest")
+	require.Empty(t, drivers.FindString(compiled), "import store/postgres only in files with the constraint !maketest")
 	compiled = strings.ReplaceAll(compiled, "[grader] distlabs/grader/skip\n", "") // it imports no other part of the grader
 	again := regexp.MustCompile(`\[grader\] distlabs/grader/\S+`)
 	require.Empty(t, again.FindString(compiled), "a package in with_checkers makes Go compile the grader again")
@@ -54,7 +54,7 @@ func TestMakeTestCoversEveryPackage(t *testing.T) {
 	runnertest.Slow(t)
 	enterRepository(t)
 	tested := strings.Fields(recipes(t, "test", "LAB="))
-	exceptions := regexp.MustCompile(`/(figures|store/server)$|^distlabs/(grader/hidden/)?lab\d[^/]*$|^distlabs/project`)
+	exceptions := regexp.MustCompile(`/(figures|store/postgres)$|^distlabs/(grader/hidden/)?lab\d[^/]*$|^distlabs/project`)
 	for _, pkg := range strings.Fields(output(t, "go", "list", "-find", "./...")) {
 		if !exceptions.MatchString(pkg) && path.Dir(pkg) != "distlabs/solutions" { // the labs' tests run the references
 			require.Contains(t, tested, pkg)

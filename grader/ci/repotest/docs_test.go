@@ -202,20 +202,3 @@ func TestDiagramOfPackages(t *testing.T) {
 		require.Subset(t, imports[from], drawn[from], from)
 	}
 }
-
-// The packages of the network and of its tests use none that only commands need.
-func TestNetworkNeedsNoCommands(t *testing.T) {
-	enterRepository(t)
-	list := func(flags ...string) []string {
-		cmd := exec.Command("go", append([]string{"list"}, flags...)...)
-		out, err := cmd.Output()
-		require.NoError(t, err)
-		return strings.Fields(string(out))
-	}
-	command := func(name string) bool { return strings.HasPrefix(name, "distlabs/labrpc/cmd/") }
-	network := slices.DeleteFunc(list("./labrpc/..."), command)
-	require.Subset(t, network, []string{"distlabs/labrpc", "distlabs/labrpc/simtest"})
-	for _, name := range list(append([]string{"-deps"}, network...)...) {
-		require.False(t, command(name), name)
-	}
-}

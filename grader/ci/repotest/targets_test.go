@@ -181,8 +181,8 @@ func slowTests(t *testing.T, dir string) (tests []slowTest) {
 			case *ast.SelectorExpr:
 				if x, ok := n.X.(*ast.Ident); ok {
 					use := x.Name + "." + n.Sel.Name
-					test.short = test.short || use == "testing.Short" || use == "trialtest.Slow"
-					test.all = test.all || use == "trialtest.All" || use == "trialtest.Costly" || use == "trialtest.Few"
+					test.short = test.short || use == "testing.Short" || use == "runnertest.Slow"
+					test.all = test.all || use == "runnertest.All" || use == "runnertest.Costly" || use == "runnertest.Few"
 				}
 			case *ast.Ident:
 				if called := functions[n.Name]; called != nil && !seen[n.Name] {

@@ -342,15 +342,19 @@ func isFramework(dir string) bool {
 	return top == "labrpc" || top == "labgob"
 }
 
-// scoring lists the packages of the grader that turn a submission into points.
-var scoring = []string{"grader/runner", "grader/marks"}
+// scoring lists the packages of the grader that turn a submission into points. Before version 0.22, the runner was
+// in grader/trial.
+var scoring = []string{"grader/runner", "grader/trial", "grader/marks"}
+
+// tools lists the folders of the framework that don't run with a test.
+var tools = []string{"labrpc/cmd/", "labrpc/tool/", "labrpc/cluster/"}
 
 // framework returns the packages that run with every test, or score it, and whose code differs.
 func framework(before, now map[string][]byte) (dirs []string) {
 	code := func(files, others map[string][]byte) map[string]string {
 		all := make(map[string]string)
 		for name, text := range files {
-			isTool := strings.HasPrefix(name, "labrpc/cmd/") || strings.HasPrefix(name, "labrpc/cluster/")
+			isTool := slices.ContainsFunc(tools, func(dir string) bool { return strings.HasPrefix(name, dir) })
 			counts := isFramework(name) && !isTool || slices.Contains(scoring, path.Dir(name))
 			if counts && isSource(name) && string(text) != string(others[name]) {
 				all[name] = tokens(text)

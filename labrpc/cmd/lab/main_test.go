@@ -88,7 +88,7 @@ func newStarter(t *testing.T) *starter {
 	s.write("go.sum", "")
 	s.write("labgob/labgob.go", "package labgob\n")
 	s.write("labrpc/cmd/lab/main.go", read(t, "main.go"))
-	imported := []string{"cmd/support/computer/*.go", "files/*.go", "internal/parent/*.go", "internal/toolchain/*.go"}
+	imported := []string{"tool/computer/*.go", "files/*.go", "internal/parent/*.go"}
 	for _, pattern := range imported {
 		sources, err := filepath.Glob(filepath.Join("..", "..", pattern))
 		require.NoError(t, err)
