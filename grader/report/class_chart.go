@@ -2,18 +2,18 @@ package report
 
 import "fmt"
 
-// A Histogram shows the distribution of points. Its widths are in percent, so that it fits every screen. Its heights
+// A histogram shows the distribution of points. Its widths are in percent, so that it fits every screen. Its heights
 // are in pixels, so that its text is equally large on every screen.
-type Histogram struct {
+type histogram struct {
 	Height int // of the whole drawing
 	Base   int // the y of the axis
-	Bars   []HistogramBar
-	Ticks  []HistogramTick
-	Median HistogramTick
+	Bars   []histogramBar
+	Ticks  []histogramTick
+	Median histogramTick
 }
 
-// A HistogramBar counts the students whose points are in [From, To). The last bar includes To.
-type HistogramBar struct {
+// A histogramBar counts the students whose points are in [From, To). The last bar includes To.
+type histogramBar struct {
 	From, To string // points
 	Count    int
 	X, Width float64
@@ -22,10 +22,10 @@ type HistogramBar struct {
 }
 
 // Middle returns the x of the text above the bar.
-func (b HistogramBar) Middle() float64 { return b.X + b.Width/2 }
+func (b histogramBar) Middle() float64 { return b.X + b.Width/2 }
 
-// A HistogramTick is a number below the axis.
-type HistogramTick struct {
+// A histogramTick is a number below the axis.
+type histogramTick struct {
 	X      float64
 	Label  string
 	Anchor string // of the text: start, middle or end
@@ -39,15 +39,15 @@ const (
 	partBarHeight = 36
 )
 
-// histogram returns the histogram of sorted points. most is the maximum of the points, and high is the height of the
+// histogramOf returns the histogram of sorted points. most is the maximum of the points, and high is the height of the
 // tallest bar in pixels.
-func histogram(points []int, most, high int) *Histogram {
+func histogramOf(points []int, most, high int) *histogram {
 	const top, below, gap = 20, 22, 0.6
-	h := &Histogram{Base: top + high, Height: top + high + below, Bars: make([]HistogramBar, histogramBars)}
+	h := &histogram{Base: top + high, Height: top + high + below, Bars: make([]histogramBar, histogramBars)}
 	bound := func(i int) string { return fmt.Sprintf("%.4g", float64(i*most)/histogramBars) }
 	highest := 0
 	for i := range h.Bars {
-		h.Bars[i] = HistogramBar{
+		h.Bars[i] = histogramBar{
 			From:  bound(i),
 			To:    bound(i + 1),
 			X:     100*float64(i)/histogramBars + gap,
@@ -73,7 +73,7 @@ func histogram(points []int, most, high int) *Histogram {
 }
 
 // tick returns a number below the axis. At the ends of the axis it does not extend beyond them.
-func tick(x float64, label string) HistogramTick {
+func tick(x float64, label string) histogramTick {
 	anchor := "middle"
 	switch {
 	case x < 5:
@@ -81,5 +81,5 @@ func tick(x float64, label string) HistogramTick {
 	case x > 95:
 		anchor = "end"
 	}
-	return HistogramTick{X: x, Label: label, Anchor: anchor}
+	return histogramTick{X: x, Label: label, Anchor: anchor}
 }

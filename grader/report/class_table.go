@@ -106,7 +106,7 @@ func hasFullScore(g *marks.Grade) bool {
 	return points >= most
 }
 
-func newStudentTable(v *ClassView) *studentTable {
+func newStudentTable(v *classView) *studentTable {
 	t := &studentTable{Columns: columnsOf(v.Report.Lab), Choices: choicesOf(v), Rows: []*studentRow{}}
 	for _, g := range v.Grades {
 		row := t.rowOf(v.Report.Lab, g)
@@ -154,7 +154,7 @@ func columnsOf(lab *marks.Lab) []column {
 		column{Name: "findings", Heading: "Findings"})
 }
 
-func choicesOf(v *ClassView) map[string][]choice {
+func choicesOf(v *classView) map[string][]choice {
 	r := v.Report
 	runs := r.lectureRuns(v.tested)
 	choices := map[string][]choice{byRule: {}, byTest: {}, byPart: {}}
@@ -353,7 +353,7 @@ func otherNames(g *marks.Grade) string {
 }
 
 // writeScript writes the script with which the staff's page of a student leads to the next one.
-func (v *ClassView) writeScript(file string) error {
+func (v *classView) writeScript(file string) error {
 	code, err := script("filter.js", "neighbours.js")
 	if err != nil {
 		return err

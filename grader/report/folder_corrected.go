@@ -8,7 +8,7 @@ import (
 	"distlabs/grader/review/record"
 )
 
-// KeepBefore copies the staff's pages of a student, with the failures and diagrams, to a folder in [BeforeFolder]. It
+// KeepBefore copies the staff's pages of a student, with the failures and diagrams, to a folder in [record.BeforeFolder]. It
 // also writes the drawing script into the parent of that folder, where the diagrams of an old report look for it.
 func KeepBefore(staff, to string) error {
 	return errors.Join(disk.CopyDir(staff, to), writeDrawing(filepath.Dir(to)))

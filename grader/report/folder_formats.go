@@ -3,7 +3,10 @@ package report
 import (
 	"encoding/json"
 	"io"
+	"path/filepath"
 
+	"distlabs/grader/internal/disk"
+	"distlabs/grader/internal/locate"
 	"distlabs/grader/marks"
 	"distlabs/grader/review/record"
 )
@@ -26,7 +29,7 @@ var studentFormats = []gradeFormat{
 // staffFormats returns the files in the staff's folder of a student.
 func (r *Report) staffFormats() []gradeFormat {
 	return []gradeFormat{
-		{Name: record.GradeFile, What: "everything, as JSON", write: r.writeCard},
+		{Name: record.GradeFile, What: "everything, as JSON", write: r.writeStoredGrade},
 		{Name: "junit.xml", What: "JUnit", write: writeJUnit},
 		{Name: "report.txt", What: "text", write: WriteText},
 	}
@@ -46,7 +49,7 @@ var classFormats = []classFormat{
 	{Name: "junit.xml", What: "JUnit", write: writeClassJUnit},
 }
 
-// uploadFormats are the files with grades for a platform. They may be withheld: see [Report.Withheld].
+// uploadFormats are the files with grades for a platform. They may be withheld: see [review.Review.Withheld].
 var uploadFormats = []classFormat{
 	{Name: "canvas.csv", What: "for Canvas", write: writeCanvas},
 	{Name: "moodle.csv", What: "for Moodle", write: writeMoodle},
@@ -56,4 +59,13 @@ func writeJSON[T any](w io.Writer, v T) error {
 	encoder := json.NewEncoder(w)
 	encoder.SetIndent("", "\t")
 	return encoder.Encode(v)
+}
+
+func (r *Report) writeStoredGrade(w io.Writer, g *marks.Grade) error {
+	c := record.StoredGrade{Grade: g}
+	if filepath.IsAbs(g.HandIn) || disk.Exists(g.HandIn) { // an old report's path may be relative to another folder
+		c.Location.Folder = locate.Absolute(r.Out)
+		c.Location.HandIn = locate.Absolute(g.HandIn)
+	}
+	return writeJSON(w, c)
 }

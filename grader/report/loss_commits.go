@@ -108,7 +108,7 @@ func afterPenalty(c marks.Candidate) string {
 }
 
 // IgnoredWork returns a line for each student whose newest work doesn't count.
-func (v *ClassView) IgnoredWork() (lines []string) {
+func (v *classView) IgnoredWork() (lines []string) {
 	for _, g := range v.Grades {
 		if line := choose.IgnoredWork(g.Choice); line != "" {
 			lines = append(lines, record.NameOf(g)+": "+line)

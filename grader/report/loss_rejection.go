@@ -112,8 +112,8 @@ func (x *explanation) addReplacements() {
 	}
 }
 
-// addTrouble explains why none of the submission was run.
-func (x *explanation) addTrouble() {
+// addNotRunning explains why none of the submission was run.
+func (x *explanation) addNotRunning() {
 	t := x.grade.Rejection
 	x.Parts = nil // all of them
 	switch t.Cause {
@@ -122,7 +122,7 @@ func (x *explanation) addTrouble() {
 	case marks.CauseLint:
 		x.Headline = x.because("your code was rejected" + lintRules(t.Lines))
 	default:
-		x.Headline = x.because(kindPhrases[lostToTrouble].clause)
+		x.Headline = x.because(kindPhrases[lostToNotRunning].clause)
 		x.Examples = []example{{Text: format.Sentence(t.Text), Output: t.Lines}}
 		x.addWarnings()
 		x.advise(`Check your files against the instructions (handout "Submitting"), and contact the staff.`, "")

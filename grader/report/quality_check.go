@@ -95,38 +95,38 @@ func (c *Checked) Tally(lab *marks.Lab, test string) Tally {
 	return Tally{}
 }
 
-// A Matrix is a drawing that shows which tests failed on which mutants. Its lengths are in pixels.
-type Matrix struct {
+// A matrix is a drawing that shows which tests failed on which mutants. Its lengths are in pixels.
+type matrix struct {
 	Width, Height int
-	Parts         []MatrixPart
-	Columns       []MatrixColumn
-	Rows          []MatrixRow
+	Parts         []matrixPart
+	Columns       []matrixColumn
+	Rows          []matrixRow
 	Caught        int
 	Partial       bool // some tests were not run on some mutants
 }
 
-// A MatrixPart is a part of the lab with its columns.
-type MatrixPart struct {
+// A matrixPart is a part of the lab with its columns.
+type matrixPart struct {
 	Name     string
 	X, Width int
 	Odd      bool // every second part is shaded
 }
 
-// A MatrixColumn is a test. Its name ends at X, Y.
-type MatrixColumn struct {
+// A matrixColumn is a test. Its name ends at X, Y.
+type matrixColumn struct {
 	Test string
 	X, Y int
 }
 
-// A MatrixRow is a mutant.
-type MatrixRow struct {
+// A matrixRow is a mutant.
+type matrixRow struct {
 	MutantRuns
 	Y     int
-	Cells []MatrixCell // without the empty ones
+	Cells []matrixCell // without the empty ones
 }
 
-// A MatrixCell is a test on a mutant.
-type MatrixCell struct {
+// A matrixCell is a test on a mutant.
+type matrixCell struct {
 	Test string
 	X, Y int
 	Tally
@@ -134,7 +134,7 @@ type MatrixCell struct {
 	Shade int  // the failed runs in percent, at least 1 if any failed
 }
 
-func matrixOf(lab *marks.Lab, c *Checked) *Matrix {
+func matrixOf(lab *marks.Lab, c *Checked) *matrix {
 	const step, letter, margin = 14, 6.2, 12 // the width of a letter
 	left, top := 0, 0
 	for _, m := range c.Mutants {
@@ -143,28 +143,28 @@ func matrixOf(lab *marks.Lab, c *Checked) *Matrix {
 	for test := range lab.Tests() {
 		top = max(top, 2*margin+int(letter*float64(len(test.Name))))
 	}
-	m := &Matrix{Width: left, Height: top + step*len(c.Mutants)}
+	m := &matrix{Width: left, Height: top + step*len(c.Mutants)}
 	for i, part := range lab.Parts {
-		m.Parts = append(m.Parts, MatrixPart{
+		m.Parts = append(m.Parts, matrixPart{
 			Name:  part.Name,
 			X:     m.Width,
 			Width: step * len(part.Tests),
 			Odd:   i%2 == 1,
 		})
 		for _, test := range part.Tests {
-			m.Columns = append(m.Columns, MatrixColumn{Test: test.Name, X: m.Width + step - 4, Y: top - 4})
+			m.Columns = append(m.Columns, matrixColumn{Test: test.Name, X: m.Width + step - 4, Y: top - 4})
 			m.Width += step
 		}
 	}
 	for i, mutant := range c.Mutants {
-		row := MatrixRow{MutantRuns: mutant, Y: top + i*step}
+		row := matrixRow{MutantRuns: mutant, Y: top + i*step}
 		if mutant.Caught {
 			m.Caught++
 		}
 		for column, test := range m.Columns {
 			t, ran := mutant.Tests[test.Test]
 			m.Partial = m.Partial || !ran
-			cell := MatrixCell{
+			cell := matrixCell{
 				Test:  test.Test,
 				X:     left + column*step + 1,
 				Y:     row.Y,

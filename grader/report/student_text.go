@@ -90,7 +90,7 @@ func writeSummary(g *marks.Grade, p printer) {
 func writeOther(g *marks.Grade, p printer) {
 	for i, x := range explainOther(g) {
 		if i == 0 {
-			p("\nFor comparison, here is the result %s, which does not count:", groundOf(g.Other))
+			p("\nFor comparison, here is the result %s, which does not count:", baseOf(g.Other))
 		}
 		writeExplanation(x, p)
 	}

@@ -21,8 +21,8 @@ func TestMoodleReadsEveryRow(t *testing.T) {
 	r := New(Report{Review: review.Review{Lab: importedLab(), Disclosed: make(map[string]*marks.Grade)}})
 	var grades []*marks.Grade
 	for i, text := range awkward {
-		trouble := &marks.Rejection{Cause: marks.CauseCompile, Text: "the code does not compile", Lines: []string{text}}
-		g := marks.Score(r.Lab, marks.Submitted{Student: text}, marks.Plan{Runs: 1}, nil, nil, trouble)
+		rejection := &marks.Rejection{Cause: marks.CauseCompile, Text: "the code does not compile", Lines: []string{text}}
+		g := marks.Score(r.Lab, marks.Submitted{Student: text}, marks.Plan{Runs: 1}, nil, nil, rejection)
 		g.Slug = strconv.Itoa(i)
 		g.People = []people.Person{{Name: text, Email: text, Moodle: strconv.Itoa(80 + i)}}
 		grades = append(grades, g)
@@ -52,8 +52,8 @@ func TestMoodleTakesZeros(t *testing.T) {
 		for n, points := range []int{60, 0, 30, 0, 60} {
 			var grades []*marks.Grade
 			for i, name := range []string{"Ada", "Ben"} {
-				trouble := &marks.Rejection{Cause: marks.CauseIngest, Text: "no file"}
-				g := marks.Score(r.Lab, marks.Submitted{Student: name}, marks.Plan{Runs: 1}, nil, nil, trouble)
+				rejection := &marks.Rejection{Cause: marks.CauseIngest, Text: "no file"}
+				g := marks.Score(r.Lab, marks.Submitted{Student: name}, marks.Plan{Runs: 1}, nil, nil, rejection)
 				g.Points = points
 				g.People = []people.Person{{Name: name, Moodle: strconv.Itoa(81 + i)}}
 				grades = append(grades, g)

@@ -20,7 +20,7 @@ func (s onPlatform) mayShowAutomaticZero() bool {
 
 // DecideZeros settles the zeros that Canvas may have entered automatically, for one student or, if name is "", for
 // everyone. If keep is true, they count as entered by hand. Otherwise uploads may replace them, but any other reason to
-// leave a student out still applies. It returns the number of zeros. [Report.Write] stores the decision.
+// leave a student out still applies. It returns the number of zeros. [Review.Store] saves the decision.
 func (r *Review) DecideZeros(grades []*marks.Grade, name string, keep bool) (int, error) {
 	rows, err := r.undecidedZeros(grades, name)
 	for _, u := range rows {

@@ -25,7 +25,7 @@ func askAboutMissed(d *record.MissedDeadline) question {
 
 // ConfirmForClass accepts the points of everyone whom a kind of doubt holds. If kind is "", it settles the first open
 // question about the whole class, because that is the one that the staff were shown. It returns a line that says what it
-// did. [Report.Write] stores the decision.
+// did. [Review.Store] saves the decision.
 func (r *Review) ConfirmForClass(grades []*marks.Grade, kind doubt.Kind) (string, error) {
 	if err := r.prepare(grades); err != nil {
 		return "", err

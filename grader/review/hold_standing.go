@@ -29,8 +29,8 @@ type Standing struct {
 	Grade *marks.Grade // the result that Points comes from
 
 	Listed   bool // the student is on a roster that the report has read
-	OnRoster bool // the student is on [Report.Roster]
-	Added    bool // the student is on Report.Roster, but on no earlier roster
+	OnRoster bool // the student is on [Review.Roster]
+	Added    bool // the student is on Review.Roster, but on no earlier roster
 	HasNone  bool // the column hand_in confirms that the student has no submission
 }
 
@@ -113,7 +113,7 @@ func (r *Review) describe(q question, student people.Person) string {
 }
 
 // Unseen returns a line if the platform's grades may have been changed by hand since the report last saw them, or "".
-// It is valid after [Report.Standings].
+// It is valid after [Review.Standings].
 func (r *Review) Unseen() string {
 	if r.Gradebook().Choices != nil {
 		return unknownColumn.reason + ", so excused students and grades entered by hand may be missing: " +

@@ -12,15 +12,6 @@ import (
 	"distlabs/grader/review/record"
 )
 
-// SomeNames returns the names of the first students.
-func SomeNames(grades []*marks.Grade) string {
-	var names []string
-	for _, g := range grades {
-		names = append(names, record.NameOf(g))
-	}
-	return format.ShortList(names)
-}
-
 // untimedLines returns lines about the submissions whose time is not known, unless the staff are asked about it.
 func (r *Review) untimedLines(grades []*marks.Grade) []string {
 	grades = slices.DeleteFunc(slices.Clone(grades), func(g *marks.Grade) bool {

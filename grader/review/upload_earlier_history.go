@@ -21,18 +21,18 @@ import (
 // Earlier versions have kept only the last grades: in moodle.json, or in the files for upload themselves. The grades
 // before these follow from the results and the decisions in the report.
 
-// MoodleFile is the file in which such a report stores a [Moodle].
+// MoodleFile is the file in which such a report stores an [oldMoodle].
 const MoodleFile = "moodle.json"
 
-// A Moodle holds what earlier versions stored about the grades in Moodle. [ReadUploads] imports it.
-type Moodle struct {
-	Latest time.Time               `json:"latest,omitzero"` // the last change of a grade in a worksheet
-	Max    float64                 `json:"max"`             // of the assignment when moodle.csv was written
-	Grades map[string]*MoodleGrade `json:"grades"`          // by participant number
+// An oldMoodle holds what earlier versions stored about the grades in Moodle. [ReadUploads] imports it.
+type oldMoodle struct {
+	Latest time.Time                  `json:"latest,omitzero"` // the last change of a grade in a worksheet
+	Max    float64                    `json:"max"`             // of the assignment when moodle.csv was written
+	Grades map[string]*oldMoodleGrade `json:"grades"`          // by participant number
 }
 
-// A MoodleGrade is the grade of a student.
-type MoodleGrade struct {
+// An oldMoodleGrade is the grade of a student.
+type oldMoodleGrade struct {
 	Written float64 `json:"written"`           // in the last moodle.csv that lists the student
 	Seen    string  `json:"seen,omitempty"`    // the grade and its time in the last worksheet with the student
 	Changed float64 `json:"changed,omitempty"` // the grade that somebody has given the student in Moodle since
@@ -40,8 +40,8 @@ type MoodleGrade struct {
 }
 
 // readMoodle reads moodle.json in the folder of a report, or else the grades in moodle.csv. There may be neither.
-func readMoodle(out string) (*Moodle, error) {
-	m := &Moodle{Grades: make(map[string]*MoodleGrade)}
+func readMoodle(out string) (*oldMoodle, error) {
+	m := &oldMoodle{Grades: make(map[string]*oldMoodleGrade)}
 	if err := disk.ReadJSON(filepath.Join(out, MoodleFile), m); !disk.Missing(err) {
 		return m, err
 	}
@@ -52,7 +52,7 @@ func readMoodle(out string) (*Moodle, error) {
 	m.Max = list.Worksheet.Max
 	for _, row := range list.Rows {
 		if points, ok := row.Graded(); ok {
-			m.Grades[row.Moodle] = &MoodleGrade{Written: points}
+			m.Grades[row.Moodle] = &oldMoodleGrade{Written: points}
 		}
 	}
 	return m, nil
@@ -142,7 +142,7 @@ func (u *Uploads) importEarlier(out string) error {
 	return nil
 }
 
-func (u *Uploads) importMoodle(m *Moodle) {
+func (u *Uploads) importMoodle(m *oldMoodle) {
 	u.all.Latest = m.Latest
 	for number, g := range m.Grades {
 		if number == "" {
@@ -190,17 +190,17 @@ func (r *Review) completeImported(p *platform, before *history, g *marks.Grade) 
 		return nil
 	}
 	all := slices.DeleteFunc(slices.Clone(r.overrides), func(o record.Override) bool { return !o.Everybody && o.ID != g.ID })
-	card, err := json.Marshal(g)
+	stored, err := json.Marshal(g)
 	if err != nil {
 		return err
 	}
-	cards := [][]byte{card}
+	versions := [][]byte{stored}
 	if uncorrected, err := os.ReadFile(filepath.Join(r.Out, record.BeforeFolder, g.Slug, record.GradeFile)); err == nil {
-		cards = append(cards, uncorrected)
+		versions = append(versions, uncorrected)
 	}
-	for _, card := range cards {
+	for _, text := range versions {
 		then := new(marks.Grade)
-		if err := json.Unmarshal(card, then); err != nil {
+		if err := json.Unmarshal(text, then); err != nil {
 			return err
 		}
 		for n := range len(all) + 1 {

@@ -45,12 +45,12 @@ type history struct {
 	// same when further commands repeat the row. Old histories lack it.
 	UnseenSince time.Time `json:"unseen_since,omitzero"`
 
-	// The decisions of Report.Replace count as long as the platform shows the same entry, submission or attempt.
+	// The decisions of Review.Replace count as long as the platform shows the same entry, submission or attempt.
 	Replace  string `json:"replace,omitempty"`  // the key of an entry that may be replaced
 	Without  string `json:"without,omitempty"`  // the key of a submission that the result does not need
 	Accepted string `json:"accepted,omitempty"` // the key of an attempt for which the graded files count
 
-	// Confirmed is the key of a hold that the staff have lifted with Report.Replace.
+	// Confirmed is the key of a hold that the staff have lifted with Review.Replace.
 	Confirmed string `json:"confirmed,omitempty"`
 
 	// ZeroIsByHand is true if a 0 in Canvas is known not to come from its missing-submission policy.
@@ -166,4 +166,25 @@ func (h *history) add(row sentRow) {
 		h.Rows[i].At = row.At
 		h.Rows[i].ReplacedAt = time.Time{}
 	}
+}
+
+// AddTo adds the grades and confirmations in u to the upload history of the report in a folder.
+func (u *Uploads) AddTo(out string) error {
+	all, err := ReadUploads(out)
+	if err != nil {
+		return err
+	}
+	for key, h := range u.all.Histories {
+		to := all.of(key, h.Student)
+		for _, row := range h.Rows {
+			to.add(row)
+		}
+		to.ByHand = cmp.Or(to.ByHand, h.ByHand)
+		to.Replace = cmp.Or(to.Replace, h.Replace)
+		to.Without = cmp.Or(to.Without, h.Without)
+		to.Accepted = cmp.Or(to.Accepted, h.Accepted)
+		to.Confirmed = cmp.Or(to.Confirmed, h.Confirmed)
+		to.ZeroIsByHand = to.ZeroIsByHand || h.ZeroIsByHand
+	}
+	return all.Write(out)
 }

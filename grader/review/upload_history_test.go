@@ -49,8 +49,8 @@ func (c *moodleClass) write() string {
 	var grades []*marks.Grade
 	for number, points := range c.points {
 		name := c.moodle.Students[number].Name
-		trouble := &marks.Rejection{Cause: marks.CauseIngest, Text: "no file"}
-		g := marks.Score(r.Lab, marks.Submitted{Student: name}, marks.Plan{Runs: 1}, nil, nil, trouble)
+		rejection := &marks.Rejection{Cause: marks.CauseIngest, Text: "no file"}
+		g := marks.Score(r.Lab, marks.Submitted{Student: name}, marks.Plan{Runs: 1}, nil, nil, rejection)
 		g.Points = points
 		g.Parts[0].Tests[0].Points = points
 		g.People = []people.Person{{Name: name}}

@@ -19,6 +19,7 @@ type platform struct {
 	points     func(r *Review, g *marks.Grade) (grade, of float64) // of is 0 if the platform does not convert grades
 }
 
+// The platforms.
 var (
 	InMoodle = &platform{name: "Moodle", File: "moodle.csv", points: moodlePoints}
 	InCanvas = &platform{name: "Canvas", File: "canvas.csv", points: canvasPoints}
@@ -79,7 +80,7 @@ type uploadRow struct {
 	question // why the student is left out; see decide
 }
 
-// rowsFor decides about the row of each student, in the order of r.results.
+// rowsFor decides about the row of each student, in the order of r.Results.
 func (r *Review) rowsFor(p *platform) (rows []uploadRow) {
 	entries := r.entries(p)
 	for i, f := range r.finalities() {

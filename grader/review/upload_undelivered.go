@@ -52,3 +52,14 @@ func (r *Review) withoutFeedback() []string {
 		line(unreachable, "they didn't submit this lab's files through the platform or a repository. "+send),
 	)
 }
+
+// StillOpen says who could still submit at the time of the grading, or returns "" if nobody could. The feedback has to
+// wait until then, because it shows the graded seeds, which are the same for everybody.
+func (r *Review) StillOpen() string {
+	isRehearsal := len(r.Graded) == 1 && r.ReferenceDigest != "" &&
+		r.Current.Submissions[record.Key(r.Graded[0])].Files == r.ReferenceDigest
+	if r.When.IsZero() || isRehearsal {
+		return ""
+	}
+	return r.Current.Closings(r.Lab.Late).OpenAt(r.When)
+}

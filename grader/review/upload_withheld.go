@@ -9,6 +9,12 @@ import (
 	"distlabs/grader/marks"
 )
 
+// If the reference solution fails a test, the test or the computer is at fault, and the grades may be wrong. The
+// files for upload are then withheld until the staff accepts the grades.
+
+// ReferenceFile stores the result of the reference solution in the grading of a class.
+const ReferenceFile = "reference.json"
+
 // FailedTests returns the tests that a result has failed, in the parts that are not stubs.
 func FailedTests(g *marks.Grade) (tests []string) {
 	for _, part := range g.Parts {
@@ -45,7 +51,7 @@ func (r *Review) referenceFailed() string {
 }
 
 // Withheld returns an error that explains why the files for upload were not written, or nil if they were. The result is
-// valid after [Report.Write].
+// valid after [Review.Decide].
 func (r *Review) Withheld() error {
 	failed := r.referenceFailed()
 	if failed == "" || r.DespiteReference {

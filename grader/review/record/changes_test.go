@@ -13,8 +13,8 @@ import (
 // Grading stops after Ada's first commit, which doesn't compile, and before her better one.
 func TestStoppingBetweenCommitsChangesNoPoints(t *testing.T) {
 	lab := markstest.Toy()
-	score := func(trouble *marks.Rejection) *marks.Grade {
-		return marks.Score(lab, marks.Submitted{Student: "ada"}, marks.Plan{Runs: 1}, nil, nil, trouble)
+	score := func(rejection *marks.Rejection) *marks.Grade {
+		return marks.Score(lab, marks.Submitted{Student: "ada"}, marks.Plan{Runs: 1}, nil, nil, rejection)
 	}
 	compare := func(earlier *Record, g *marks.Grade) *Record {
 		r := &Record{Students: []*Student{{Name: "ada", Submission: Key(g)}}}

@@ -74,3 +74,19 @@ func LinesOf(text []byte) []string {
 	plain := strings.NewReplacer("\r\n", "\n", "\t", "    ").Replace(string(text))
 	return strings.Split(strings.TrimRight(plain, "\n"), "\n")
 }
+
+// CorrectedFolder is the folder of a report that stores the corrected copies of submissions.
+const CorrectedFolder = "_corrected"
+
+// BeforeFolder is the folder of a report that stores the staff's pages from before a correction. They show the results
+// of the student's own files.
+const BeforeFolder = "_before"
+
+// OwnHandIn returns the path of the student's own submission, even if corrected files were graded.
+func OwnHandIn(out string, g *marks.Grade) string {
+	own := new(marks.Grade)
+	if g.Corrected == nil || readGrade(out, filepath.Join(out, BeforeFolder, g.Slug, GradeFile), own) != nil {
+		return g.HandIn
+	}
+	return own.HandIn
+}

@@ -63,7 +63,7 @@ func FuzzScrubbedJSON(f *testing.F) {
 // A message about a student's own test names it, but never a hidden one.
 func TestStudentsSeeTheirOwnTests(t *testing.T) {
 	lab := &markstest.Toys()[0]
-	trouble := &marks.Rejection{
+	rejection := &marks.Rejection{
 		Cause: marks.CauseCompile,
 		Text:  "no",
 		Lines: []string{"secret_test.go:3:1: undefined: Add", "lab0-toy/my_test.go declares Add, but is left out"},
@@ -72,11 +72,11 @@ func TestStudentsSeeTheirOwnTests(t *testing.T) {
 		Student: "ada",
 		LeftOut: []marks.LeftOut{{Path: "lab0-toy/my_test.go", Why: "tests are ours"}},
 	}
-	grade := marks.Score(lab, sub.Submitted(), marks.Plan{Runs: 1}, nil, nil, trouble)
-	grade.Warnings = trouble.Lines // if the rest compiles without the file
+	grade := marks.Score(lab, sub.Submitted(), marks.Plan{Runs: 1}, nil, nil, rejection)
+	grade.Warnings = rejection.Lines // if the rest compiles without the file
 	shown, err := (&Disclosure{Lab: lab}).ForStudent(grade)
 	require.NoError(t, err)
-	want := []string{"a hidden test: undefined: Add", trouble.Lines[1]}
+	want := []string{"a hidden test: undefined: Add", rejection.Lines[1]}
 	require.Equal(t, want, shown.Rejection.Lines)
 	require.Equal(t, want, shown.Warnings)
 }

@@ -1,11 +1,16 @@
-// Package decision stores and applies the staff's decisions about the results of a class:
+// Package record stores everything that the grades of a class depend on, in the folder of its report: the results, the
+// inputs of the grading, and the staff's decisions. Package review works out from these which grades are final.
 //
-//	override.go    the points of a test, for one student or for everybody
-//	better.go      which of two results counts after the overrides
-//	correction.go  a corrected copy of files that is graded in place of a student's own
-//	roster.go      the students of the course, and the submission of each
-//	disclose.go    what students may see of a result
+// A [Record] holds the inputs: the students, each student's submission, its time and deadline, and the entries in the
+// platform's gradebook. Only a grading matches students to submissions and reads times. All other commands use the
+// record, so editing, moving or deleting an input file changes no grade:
 //
-// Overrides and corrections are stored in the folder of a report. Package report writes the pages, and applies the
-// decisions to them.
+//	rec, err := record.New(matches, roster, lab, grades, dates)  // grade and regrade
+//	rec, err := record.Read(out)                                 // all other commands
+//	rec.Add(roster, lab, grades, dates)                          // their flag -roster
+//
+// The record also stores the [Basis] of each student's points, so that [Record.Compare] can find the cause of a change.
+//
+// [ReadGrades] reads the results. The staff can change one with an [Override], which sets the points of a test, or with a
+// [Correction], which is graded in place of the student's own files. A [Disclosure] says what the student may see of it.
 package record

@@ -7,7 +7,7 @@ import (
 	"distlabs/grader/people"
 )
 
-// Doubts holds what a grading couldn't settle about its inputs. Package report works out which grades that holds.
+// Doubts holds what a grading couldn't settle about its inputs. Package review works out which grades that holds.
 type Doubts struct {
 	// Decisions holds the individual decisions that may be from another class, by their [OverrideKey] or
 	// [CorrectionKey]. Each value lists the students for whom the decision was made, and is empty if they are unknown.

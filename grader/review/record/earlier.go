@@ -43,7 +43,7 @@ func (o Old) Record() *Record {
 	r := &Record{
 		Lab:         o.Lab.Dir,
 		Submissions: make(map[string]Submission),
-		LateDigest:  LateDigest(o.Lab, o.Dates),
+		LateDigest:  lateDigest(o.Lab, o.Dates),
 		HasTimeList: o.Dates.Extensions != "",
 	}
 	for _, g := range o.Grades {

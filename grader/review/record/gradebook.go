@@ -56,13 +56,9 @@ type Entry struct {
 	Reopened    bool   `json:"reopened,omitempty"`     // Moodle has opened a new attempt
 }
 
-// GradebookOf returns what a roster shows about a lab. The roster may be nil.
-func GradebookOf(roster *Roster, lab *marks.Lab) Gradebook {
-	return GradebookIn(roster, lab, "")
-}
-
-// GradebookIn is like [GradebookOf], but reads the named column of Canvas's gradebook unless column is "".
-func GradebookIn(roster *Roster, lab *marks.Lab, column string) Gradebook {
+// GradebookOf returns what a roster shows about a lab. The roster may be nil. It reads the named column of Canvas's
+// gradebook, or finds the column by the lab's title if column is "".
+func GradebookOf(roster *Roster, lab *marks.Lab, column string) Gradebook {
 	list := roster.List()
 	b := Gradebook{Worksheet: list.Worksheet, Groups: roster.Groups(), Times: list.Times}
 	short, _, _ := strings.Cut(lab.Title, ":") // the assignment may have a title such as "Lab 1"

@@ -8,7 +8,6 @@ import (
 
 	"distlabs/grader/internal/format"
 	"distlabs/grader/marks"
-	"distlabs/grader/people"
 )
 
 // NameOf returns the students of a result as the roster names them: "Schmidt, Anna (5011)", or for a group "team7:
@@ -36,13 +35,10 @@ func NameOf(g *marks.Grade) string {
 	return g.Student + ": " + strings.Join(names, "; ")
 }
 
-// Members returns the students of each submission as the roster names them. It adds the members of a group who are not
-// on the roster, and returns nil for a submission that belongs to nobody on the roster.
-func (r *Roster) Members(all []people.Team) [][]people.Person { return r.match(all).Members() }
-
-// Name sets the field Roster of each result whose students are on the roster.
+// Name sets the field Roster of each result whose students are on the roster. It includes the members of a group
+// who are not.
 func (r *Roster) Name(grades []*marks.Grade) {
-	for i, members := range r.Members(TeamsOf(grades)) {
+	for i, members := range r.match(TeamsOf(grades)).Members() {
 		if members != nil {
 			grades[i].Roster = members
 		}

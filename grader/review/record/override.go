@@ -162,7 +162,7 @@ func (x OverrideIndex) Concerning(g *marks.Grade) []Override {
 // ApplyOverrides undoes the overrides that were applied to a result before, and applies the given ones. A test passes if a
 // person gives it all points. A decision about one student replaces the points that everybody gets.
 //
-// If the better of two results counts, Apply chooses again, so g and g.Other may trade their scores.
+// If the better of two results counts, it chooses again, so g and g.Other may trade their scores.
 func ApplyOverrides(g *marks.Grade, all []Override) {
 	applyToCandidates(g, all)
 	all = concerning(g, all)

@@ -64,12 +64,12 @@ func isBlank(g *marks.Grade, part marks.PartScore) bool {
 	return hasNoFiles || g.AllStubs || part.Stubs || lacksItsFiles
 }
 
-// LostParts returns the parts that earned points with a student's earlier files, but now earn less and have code
+// lostParts returns the parts that earned points with a student's earlier files, but now earn less and have code
 // that is missing or back to the stubs. g is the student's element of [Record.Results].
 //
 // An upload may lack a file by accident even if its total has risen. A commit always has all of the student's files, so
 // it has lost work only if the total has fallen.
-func (r *Record) LostParts(s *Student, g *marks.Grade) (parts []string) {
+func (r *Record) lostParts(s *Student, g *marks.Grade) (parts []string) {
 	was := s.Work
 	if was == nil || !Submitted(g) {
 		return nil
@@ -119,7 +119,7 @@ func (r *Record) TrackWork(earlier *Record, lab *marks.Lab, today []*marks.Grade
 		if was != nil && was.Basis.Files == now.Files && was.Basis.Results == now.Results && was.Basis.LateCost == now.LateCost {
 			s.Lost = was.Lost
 		}
-		s.Lost = r.LostParts(s, g)
+		s.Lost = r.lostParts(s, g)
 		mayEarnMore := s.Work != nil && g.Points < s.Work.Points && (g.Withheld > 0 || g.Unfinished(lab))
 		if !mayEarnMore && s.Lost == nil {
 			s.Work = workOf(g, now)

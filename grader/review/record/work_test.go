@@ -42,7 +42,7 @@ func lostAfter(versions ...version) []string {
 		r.Continue(earlier)
 		r.TrackWork(earlier, lab, []*marks.Grade{g})
 		r.Students[0].Basis = r.BasisOf(g)
-		earlier, lost = r, r.LostParts(r.Students[0], g)
+		earlier, lost = r, r.lostParts(r.Students[0], g)
 	}
 	return lost
 }
