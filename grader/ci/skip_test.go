@@ -4,6 +4,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -32,6 +33,6 @@ func TestTheSandboxesSkipNoTestSilently(t *testing.T) {
 	for _, file := range append(files, "../labcheck/selftest_test.go") {
 		text, err := os.ReadFile(file)
 		require.NoError(t, err)
-		require.Empty(t, silentSkip.FindString(string(text)), "%s: use skipped.Because", file)
+		require.Empty(t, silentSkip.FindString(strings.ReplaceAll(string(text), "ci.Skip(", "")), "%s: use ci.Skip", file)
 	}
 }

@@ -49,7 +49,7 @@ func targetsInHelp(t *testing.T) (targets []string) {
 // ourVariables returns the variables that the makefiles read or the list of targets describes. It doesn't use the
 // Makefile's table, so that it finds the variables that are missing there.
 func ourVariables(t *testing.T) (names []string) {
-	notOptions := regexp.MustCompile(`^(MAKE|GO|DISTLABS_|GRADE_.*PARTS)|^(CURDIR|HOME|PATH|NAME|CGO_ENABLED)$`)
+	notOptions := regexp.MustCompile(`^(MAKE|GO|DISTLABS_|GRADE_.*PARTS)|^(CURDIR|HOME|PATH|NAME|CGO_ENABLED|SUDO_UID)$`)
 	for _, file := range []string{"Makefile", "labrpc/input.mk", "grader/staff.mk", "grader/docs/maintainers/targets.md"} {
 		for _, m := range regexp.MustCompile(`\$\(([A-Z_]+)\)|\b([A-Z_]+)=`).FindAllStringSubmatch(runnertest.ReadText(t, file), -1) {
 			if name := m[1] + m[2]; !notOptions.MatchString(name) {
