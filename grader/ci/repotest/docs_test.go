@@ -57,6 +57,13 @@ func TestTheManualIsShort(t *testing.T) {
 	require.LessOrEqual(t, countWords(t, pagesIn(t, "grader/docs")...), 16_500, "words in grader/docs/*.md")
 }
 
+// A new maintainer can read the overview before making a first change.
+func TestTheArchitectureIsShort(t *testing.T) {
+	ci.Editorial(t)
+	enterRepository(t)
+	require.LessOrEqual(t, countWords(t, "grader/docs/maintainers/architecture.md"), 2_800)
+}
+
 // The glossary stays short enough to read, and links each term to its package.
 func TestTheGlossaryIsShort(t *testing.T) {
 	ci.Editorial(t)
@@ -65,7 +72,7 @@ func TestTheGlossaryIsShort(t *testing.T) {
 	table := regexp.MustCompile(`(?s)\n## Glossary\n.*?\|---\|\n(.*?)\n\n`).FindStringSubmatch(page)
 	require.NotNil(t, table)
 	terms := strings.Split(table[1], "\n")
-	require.LessOrEqual(t, len(terms), 15)
+	require.LessOrEqual(t, len(terms), 8)
 	for _, row := range terms {
 		require.Regexp(t, `\]\([^)]+\) \|$`, row)
 	}
