@@ -126,7 +126,7 @@ func spans(list string) (all []Span) {
 	return all
 }
 
-// grade sets f.Graded as package handin does.
+// grade sets f.Graded as package intake does.
 func grade(f *Facts, id string) {
 	f.Graded = History{Commit: f.Graph.Find(id).Ref}
 	OriginOf(f.Graph, id).AddTo(&f.Graded, newTimeline(*f).periodOf)

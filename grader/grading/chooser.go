@@ -51,7 +51,7 @@ func (ch chooser) Choose(h intake.Source, grade func(intake.Source) *marks.Grade
 	g := grades[&r.Candidates[r.Counted]]
 	r.keepKeys(g)
 	g.Choice = &r.Choice
-	g.Doubts = r.handIn.Doubts // the choice holds the doubts about the history
+	g.Doubts = r.handIn.TimeRemarks // the choice holds the doubts about the history
 	return g
 }
 
@@ -99,11 +99,11 @@ func withNewScores(was marks.Choice, again *marks.Grade) *marks.Choice {
 // reveal which ones matter.
 func (r *repository) forPreview() intake.Source {
 	h := r.newest
-	h.Doubts = slices.Clone(r.handIn.Doubts)
+	h.TimeRemarks = slices.Clone(r.handIn.TimeRemarks)
 	if r.class.DryRun {
 		for _, d := range choose.Doubts(&r.Choice) {
 			if !r.Evidence.IsClassUnfetched(d) { // the class gets one warning instead
-				h.Doubts = append(h.Doubts, d.String())
+				h.TimeRemarks = append(h.TimeRemarks, d.String())
 			}
 		}
 	}

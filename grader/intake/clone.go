@@ -174,7 +174,7 @@ func (h Source) AtCommit(commit Commit) Source {
 		h.History.Doubts = doubts
 	}
 	for _, d := range doubts {
-		h.Doubts = append(slices.Clip(h.Doubts), d.String())
+		h.TimeRemarks = append(slices.Clip(h.TimeRemarks), d.String())
 	}
 	return h
 }

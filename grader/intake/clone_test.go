@@ -261,7 +261,7 @@ func TestCommitsWithAnOldDate(t *testing.T) {
 				}
 				_, commit, err := h.Read(nil)
 				require.NoError(t, err)
-				if got := h.AtCommit(*commit).Doubts; tc.doubt {
+				if got := h.AtCommit(*commit).TimeRemarks; tc.doubt {
 					require.Len(t, got, 1)
 					require.Contains(t, got[0], "but it is based on a commit dated 2026-11-")
 				} else {

@@ -45,7 +45,7 @@ var starters = map[string]string{
 	"grader/ci/slowest/main.go":                   "go test on our own packages, for CI",
 }
 
-// Only package testrun and the grader's package trial start tests. A new file in this list must not start any:
+// Only package testrun and the grader's package runner start tests. A new file in this list must not start any:
 // use package testrun.
 func TestOnlyTwoPackagesStartTests(t *testing.T) {
 	enterRepository(t)

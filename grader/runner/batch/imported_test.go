@@ -23,7 +23,7 @@ func TestKeyHasImportedPackages(t *testing.T) {
 	const rewrites = "package source\n\nimport _ \"distlabs/labrpc/helper\"\n"
 	first := sumWith("labrpc/source/pauses.go", "package source\n")
 	second := sumWith("labrpc/source/pauses.go", rewrites)
-	require.NotEqual(t, first, second, "package trial imports it")
+	require.NotEqual(t, first, second, "package runner imports it")
 	require.Equal(t, second, sumWith("labrpc/source/pauses.go", rewrites+"\n// A comment.\n"))
 	require.Equal(t, second, sumWith("labrpc/source/pauses_test.go", "package source\n"))
 	require.Equal(t, second, sumWith("grader/report/report.go", "package report\n"), "nothing imports it")

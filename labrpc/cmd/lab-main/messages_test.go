@@ -29,7 +29,7 @@ func (memoryRunner) Test(context.Context, testrun.Tests) (testrun.Record, error)
 }
 
 // All commands print the messages of package stack about processes that end early. The tests of lab-debug and
-// of the grader's package trial check the same for their commands.
+// of the grader's package runner check the same for their commands.
 func TestMessageOfEachCommand(t *testing.T) {
 	message := stack.Explain("fatal error: runtime: out of memory")
 	require.Equal(t, stack.OutOfMemory, message.Rule)
