@@ -14,7 +14,7 @@ import (
 )
 
 var (
-	graderCommand = regexp.MustCompile("(?:go run \\./grader|`grader) ([a-z]+)([^`\n]*)")
+	graderCommand = regexp.MustCompile("(?:go run \\./grader|`grader) ([a-z][a-z0-9]*)([^`\n]*)")
 	flagOf        = regexp.MustCompile(` -([a-z][a-z-]*)`)
 	makeCommand   = regexp.MustCompile("(?m)(?:^|`)make ([a-z-]+)")
 )
