@@ -313,6 +313,7 @@ func (r *storedReport) rewrite(course *runner.Course, f *eraser) error {
 	pages.Record.Doubts.Extensions = slices.DeleteFunc(pages.Record.Doubts.Extensions, func(e record.Extension) bool {
 		return strings.EqualFold(e.Student, r.student) || f.person.Is(people.Person{Name: e.Student})
 	})
+	f.removeFromDoubts(pages.Record)
 	forgotten := []people.Person{f.person}
 	submission := ""
 	for _, g := range r.results {
@@ -343,6 +344,19 @@ func (r *storedReport) rewrite(course *runner.Course, f *eraser) error {
 		}
 		return pages.WriteWithin(change, grades)
 	})
+}
+
+// removeFromDoubts removes each doubt's detail that names one of the student's submissions. The doubt still holds the
+// classmate's grade, because it is as open as before.
+func (f *eraser) removeFromDoubts(rec *record.Record) {
+	for _, s := range rec.Submissions {
+		for i, d := range s.Doubts {
+			isNamed := func(name string) bool { return containsWord([]byte(d.Detail), []byte(name)) }
+			if slices.ContainsFunc(f.submissionNames, isNamed) {
+				s.Doubts[i].Detail = ""
+			}
+		}
+	}
 }
 
 // removeDecisions removes the student's overrides and corrections. rec no longer lists the student.

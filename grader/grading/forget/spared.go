@@ -74,8 +74,12 @@ func (f *eraser) isSpared(path string) bool {
 func (f *eraser) otherOwner(r *storedReport, reports []*storedReport) string {
 	for _, other := range reports {
 		for _, g := range other.grades {
-			if r.isSameWork(other, g) && f.creditsAnother(other, g) {
+			switch {
+			case !r.isSameWork(other, g):
+			case f.creditsAnother(other, g):
 				return fmt.Sprintf("%s credits it to another student (its row is %q)", other.dir, record.NameOf(g))
+			case f.isClaimedByAnother(other, g):
+				return other.dir + " shows that it may be a classmate's work too"
 			}
 		}
 	}
@@ -98,6 +102,14 @@ func (f *eraser) creditsAnother(r *storedReport, g *marks.Grade) bool {
 	default:
 		return !authors[0].Is(f.person)
 	}
+}
+
+// isClaimedByAnother reports whether a submission may be the work of a classmate for whom it doesn't count.
+func (f *eraser) isClaimedByAnother(r *storedReport, g *marks.Grade) bool {
+	isSame := func(u record.Upload) bool { return u.Name == g.Student }
+	return slices.ContainsFunc(r.record.Students, func(s *record.Student) bool {
+		return (s.Taken == g.Student || slices.ContainsFunc(s.Uncovered, isSame)) && !s.Identity().Is(f.person)
+	})
 }
 
 // otherOnRoster is like otherOwner for the rosters, which may already name a partner whom no report has graded.
