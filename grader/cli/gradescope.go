@@ -66,11 +66,8 @@ func (g *gradescopeCommand) Run(ctx context.Context, course *runner.Course) erro
 	if g.Out == "" {
 		g.Out = filepath.Join("out", strings.Join(append([]string{"gradescope", lab.Dir}, g.Parts...), "-")+".zip")
 	}
-	if old, err := zip.OpenReader(g.Out); err == nil {
-		_, err = fs.Stat(old, "run_autograder")
-		if old.Close(); err != nil {
-			return fmt.Errorf("%s is not an autograder, so it wasn't replaced: choose another file with -o", g.Out)
-		}
+	if err := checkReplaceable(g.Out, "an autograder", isAutograder); err != nil {
+		return err
 	}
 	files, err := filesOfAutograder(course, lab, g)
 	if err == nil {
@@ -84,6 +81,16 @@ func (g *gradescopeCommand) Run(ctx context.Context, course *runner.Course) erro
 		warnAboutSplitLab(course, lab)
 	}
 	return err
+}
+
+// isAutograder reports whether a file is an autograder, or an unfinished .zip such as an interrupted command leaves.
+func isAutograder(file []byte) bool {
+	archive, err := zip.NewReader(bytes.NewReader(file), int64(len(file)))
+	if err != nil {
+		return bytes.HasPrefix(file, []byte("PK\x03\x04"))
+	}
+	_, err = fs.Stat(archive, "run_autograder")
+	return err == nil
 }
 
 // executable returns the mode of a file in the .zip: scripts and programs are executable.

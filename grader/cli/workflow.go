@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"bytes"
 	_ "embed"
 	"fmt"
 	"go/version"
@@ -129,5 +130,11 @@ func (k *workflowCommand) Run(course *runner.Course) error {
 	if k.Out == "" {
 		return writeWorkflow(os.Stdout, course, lab, k.Parts)
 	}
+	if err := checkReplaceable(k.Out, "one of the grader's workflows", isWorkflow); err != nil {
+		return err
+	}
 	return disk.Create(k.Out, func(w io.Writer) error { return writeWorkflow(w, course, lab, k.Parts) })
 }
+
+// isWorkflow reports whether a file has the comment with which every version's workflow begins.
+func isWorkflow(file []byte) bool { return bytes.Contains(file, []byte("# Runs the public tests ")) }
