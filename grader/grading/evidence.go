@@ -250,7 +250,11 @@ func (r *repository) acceptedWork() *commits.Accepted {
 	if g == nil || g.Choice == nil || !g.Choice.Rule.FollowsDeadline() || len(choose.OpenDoubts(g)) > 0 {
 		return nil
 	}
-	deadline := r.class.earlier.Submissions[g.ID].Deadline.At
+	facts := r.class.earlier.Submissions[g.ID]
+	if facts.Listing.IsUnfetched { // the missing fetches held the grade
+		return nil
+	}
+	deadline := facts.Deadline.At
 	for _, c := range slices.Backward(g.Choice.Candidates) {
 		if at := calendar.Or(c.At, c.Commit.At); c.Commit.ID != "" && !at.After(deadline.Add(r.class.Grace)) {
 			return &commits.Accepted{Commit: c.Commit.ID, Version: c.Version, At: at, Deadline: deadline}
