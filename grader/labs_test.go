@@ -21,6 +21,7 @@ import (
 	"distlabs/grader/marks"
 	"distlabs/grader/marks/settings"
 	"distlabs/grader/runner"
+	"distlabs/grader/runner/machine"
 	"distlabs/grader/runner/runnertest"
 	"distlabs/labrpc/cmd/support/testcache"
 	labcourse "distlabs/labrpc/course"
@@ -119,7 +120,7 @@ func TestReferenceAndStubs(t *testing.T) {
 				Course:  course,
 				Lab:     lab.Plain(),
 				Plan:    marks.Plan{Runs: 1, Salt: settings.DefaultSalt},
-				Jobs:    runner.ThisMachine().Jobs(lab.Limits.Memory),
+				Jobs:    machine.Here().Jobs(lab.Limits.Memory),
 				Quick:   true,
 				Scratch: t.TempDir(),
 				Out:     t.Output(),

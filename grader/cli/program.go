@@ -18,7 +18,7 @@ import (
 
 	"distlabs/grader/internal/format"
 	"distlabs/grader/marks"
-	"distlabs/grader/runner"
+	"distlabs/grader/runner/machine"
 	"distlabs/grader/sandbox"
 )
 
@@ -62,5 +62,5 @@ func (p *Program) jobs(flag int) int {
 	if flag > 0 {
 		return flag
 	}
-	return runner.ThisMachine().Jobs(p.Limits.Memory)
+	return machine.Here().Jobs(p.Limits.Memory)
 }

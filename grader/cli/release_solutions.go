@@ -16,6 +16,7 @@ import (
 	"distlabs/grader/marks/settings"
 	"distlabs/grader/release"
 	"distlabs/grader/runner"
+	"distlabs/grader/runner/machine"
 	"distlabs/grader/sandbox"
 )
 
@@ -79,7 +80,7 @@ func passingTests(
 	if err != nil {
 		return nil, err
 	}
-	results, err := course.RunTests(ctx, suite, tests, marks.Plan{Runs: 1}, runner.NewSlots(runner.ThisMachine().Jobs(lab.Limits.Memory)))
+	results, err := course.RunTests(ctx, suite, tests, marks.Plan{Runs: 1}, runner.NewSlots(machine.Here().Jobs(lab.Limits.Memory)))
 	if err != nil {
 		return nil, err
 	}

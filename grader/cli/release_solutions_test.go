@@ -49,6 +49,7 @@ func TestSolutionsWaitForTheClosingTime(t *testing.T) {
 func TestCostlySolvedStubsAreNotReleased(t *testing.T) {
 	runnertest.Costly(t)
 	course := realCourse(t)
+	course.Labs[0].Limits = runnertest.Toy(t).Labs[0].Limits
 	source, err := courseNow(course)
 	require.NoError(t, err)
 	const stub = "lab1-clocks/lamport.go"

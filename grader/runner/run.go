@@ -13,6 +13,7 @@ import (
 	"strings"
 
 	"distlabs/grader/marks"
+	"distlabs/grader/runner/machine"
 	"distlabs/grader/sandbox"
 	"distlabs/labrpc/attest"
 	"distlabs/labrpc/simtest"
@@ -129,7 +130,7 @@ func (c *Course) Execute(
 	if err != nil {
 		return nil, err
 	}
-	lowered := lessMemory(&limits, ThisMachine())
+	lowered := lessMemory(&limits, machine.Here())
 	if !runs[0].Race && limits.Memory > 0 {
 		// With fewer garbage collections, a plain run takes a tenth less time. They become frequent
 		// again before the process reaches its limit. A run under the race detector gains nothing.
@@ -186,7 +187,7 @@ func selectRuns(runs []marks.Run) (args []string, selected string) {
 // lessMemory lowers the memory limit of a run to the memory that is available on this computer, and reports
 // whether it did so. The grader then kills a run that needs more. Otherwise the kernel would do so, and might
 // kill the grader too.
-func lessMemory(limits *sandbox.Limits, here Machine) bool {
+func lessMemory(limits *sandbox.Limits, here machine.Limits) bool {
 	largest := here.Largest()
 	fits := limits.Memory > 0 && limits.Memory <= largest
 	if largest == 0 || fits {

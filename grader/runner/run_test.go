@@ -10,6 +10,7 @@ import (
 
 	"distlabs/grader/intake"
 	"distlabs/grader/marks"
+	"distlabs/grader/runner/machine"
 	"distlabs/grader/sandbox"
 	"distlabs/labrpc/attest"
 	"distlabs/labrpc/simtest"
@@ -189,7 +190,7 @@ func TestLessMemory(t *testing.T) {
 		less               bool
 	}{{1024, 768, 576, true}, {256, 768, 256, false}, {1024, 0, 1024, false}, {0, 768, 576, true}} {
 		limits := sandbox.Limits{Memory: tc.lab << 20}
-		require.Equal(t, tc.less, lessMemory(&limits, Machine{Memory: tc.machine << 20}))
+		require.Equal(t, tc.less, lessMemory(&limits, machine.Limits{Memory: tc.machine << 20}))
 		require.Equal(t, tc.want<<20, limits.Memory)
 	}
 }
@@ -241,9 +242,9 @@ func TestAPlainRunMayUseItsMemory(t *testing.T) {
 // names the limit.
 func TestARunNeedsMoreThanTheComputerHas(t *testing.T) {
 	needsMemoryLimit(t)
-	here := ThisMachine
-	t.Cleanup(func() { ThisMachine = here })
-	ThisMachine = func() Machine { return Machine{Memory: 256 << 20} }
+	here := machine.Here
+	t.Cleanup(func() { machine.Here = here })
+	machine.Here = func() machine.Limits { return machine.Limits{Memory: 256 << 20} }
 	course := toyCourse(t)
 	bin, err := suiteOf(t, course, "greet.go", keepsAll).Binary(t.Context(), false)
 	require.NoError(t, err)

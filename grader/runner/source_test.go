@@ -14,7 +14,7 @@ func TestSourceNeedsNoOtherFile(t *testing.T) {
 	skipInMakeTest(t)
 	entries, err := Source.ReadDir(".")
 	require.NoError(t, err)
-	args := []string{"build", "-o", filepath.Join(t.TempDir(), "trial")}
+	args := []string{"build", "-o", filepath.Join(t.TempDir(), "runner")}
 	for _, e := range entries {
 		args = append(args, e.Name())
 	}

@@ -13,7 +13,11 @@ import (
 
 var shrinkFlag = flag.Int("sim.shrink", 0,
 	"after a rule is violated, search for a short run that also violates it; `cost` is the maximum number of events "+
-		"to simulate (0 disables the search; -1 also leaves generated runs unshortened)")
+		"to simulate (0 disables the search)")
+
+// KeepLong is the environment variable that leaves a generated run as long as it was when it failed. It isn't a flag,
+// because lab also sets it for tests that don't use this package.
+const KeepLong = "DISTLABS_KEEP_LONG"
 
 // ShortBudget is the cost of the search after a failed test, in events. The students' commands and the grader use the
 // same budget, so that they find the same runs, on every machine. It takes at most about two seconds of processor time.

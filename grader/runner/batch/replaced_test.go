@@ -19,6 +19,10 @@ func TestPartsThatRanOnStubs(t *testing.T) {
 	parts := func(missing ...string) []marks.PartScore {
 		grade := &marks.Grade{Refusals: []marks.Refused{{Path: "mine.go"}}, Parts: []marks.PartScore{{Name: "0A"}, {Name: "0B"}}}
 		require.NoError(t, g.markReplaced(grade, sub, missing))
+		for i := range grade.Parts {
+			require.NotEmpty(t, grade.Parts[i].Files)
+			grade.Parts[i].Files = "" // a digest
+		}
 		return grade.Parts
 	}
 	require.Equal(t, []marks.PartScore{

@@ -1,4 +1,12 @@
-package runner
+// Package machine reports how many processors and how much memory this process may use.
+//
+//	jobs := machine.Here().Jobs(1 << 30) // processes at the same time with 1 GB each
+//
+// In a container, on Kubernetes and under Slurm, a control group limits both. The kernel slows down a
+// process at the first limit and kills it at the second. The package reads the limits of the process's
+// group and of all groups above it, in versions 1 and 2 of control groups. On Linux and macOS, memory is
+// also limited to what the computer has.
+package machine
 
 import (
 	"fmt"
@@ -11,30 +19,24 @@ import (
 	"sync"
 )
 
-// A Machine says how many processors and how much memory a process may use.
-//
-//	jobs := ThisMachine().Jobs(1 << 30) // processes at the same time with 1 GB each
-//
-// In a container, on Kubernetes and under Slurm, a control group limits both. The kernel slows down a process at the
-// first limit and kills it at the second. The limits of the process's group and of all groups above it apply, in
-// versions 1 and 2 of control groups. On Linux and macOS, memory is also limited to what the computer has.
-type Machine struct {
+// Limits are the limits that the computer's memory and a process's control groups impose.
+type Limits struct {
 	Processors float64 // 0.5 is half of one processor's time; 0 means no limit
 	Memory     int64   // bytes, for all processes in the group together; 0 means no limit
 }
 
-// ThisMachine returns the limits of this process. It reads them on the first call and caches them.
-var ThisMachine = sync.OnceValue(func() Machine {
-	l := readMachine("/")
+// Here returns the limits of this process. It reads them on the first call and caches them.
+var Here = sync.OnceValue(func() Limits {
+	l := Read("/")
 	if l.Memory == 0 {
 		l.Memory = systemMemory()
 	}
 	return l
 })
 
-// readMachine returns the limits of this process from the files below root, which is "/" except in tests.
-func readMachine(root string) Machine {
-	l := Machine{Memory: memTotal(root)}
+// Read returns the limits of this process from the files below root, which is "/" except in tests.
+func Read(root string) Limits {
+	l := Limits{Memory: memTotal(root)}
 	text, err := os.ReadFile(filepath.Join(root, "proc/self/cgroup"))
 	if err != nil {
 		return l
@@ -71,7 +73,7 @@ func memTotal(root string) int64 {
 }
 
 // lower applies the limits in the folder of one group.
-func (l *Machine) lower(controller, dir string) {
+func (l *Limits) lower(controller, dir string) {
 	numbers := func(name string) []float64 {
 		text, err := os.ReadFile(filepath.Join(dir, name))
 		if err != nil {
@@ -107,7 +109,7 @@ func (l *Machine) lower(controller, dir string) {
 
 // Jobs returns the number of processes that may run at the same time if each needs a processor and the given
 // number of bytes of memory. It is at least one.
-func (l Machine) Jobs(memory int64) int {
+func (l Limits) Jobs(memory int64) int {
 	// GOMAXPROCS is at least two in a control group.
 	jobs := min(runtime.NumCPU(), runtime.GOMAXPROCS(0))
 	if l.Processors > 0 {
@@ -121,7 +123,7 @@ func (l Machine) Jobs(memory int64) int {
 
 // Largest returns the number of bytes that one process may use, so that enough memory remains for the grader
 // itself. It returns 0 if there is no limit.
-func (l Machine) Largest() int64 {
+func (l Limits) Largest() int64 {
 	if l.Memory == 0 {
 		return 0
 	}

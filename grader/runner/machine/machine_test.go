@@ -1,4 +1,4 @@
-package runner
+package machine
 
 import (
 	"os"
@@ -15,15 +15,15 @@ func TestRead(t *testing.T) {
 	for _, tc := range []struct {
 		name  string
 		files map[string]string
-		want  Machine
+		want  Limits
 	}{
-		{"no control groups", nil, Machine{}},
-		{"only physical memory", map[string]string{"proc/meminfo": twoGigabytes}, Machine{Memory: 2 << 30}},
+		{"no control groups", nil, Limits{}},
+		{"only physical memory", map[string]string{"proc/meminfo": twoGigabytes}, Limits{Memory: 2 << 30}},
 		{"a group allows more than the computer has", map[string]string{
 			"proc/meminfo":             twoGigabytes,
 			"proc/self/cgroup":         "0::/\n",
 			"sys/fs/cgroup/memory.max": "4294967296\n",
-		}, Machine{Memory: 2 << 30}},
+		}, Limits{Memory: 2 << 30}},
 		{
 			name: "a container, version 2",
 			files: map[string]string{
@@ -32,7 +32,7 @@ func TestRead(t *testing.T) {
 				"proc/meminfo":             twoGigabytes,
 				"sys/fs/cgroup/cpu.max":    "50000 100000\n",
 			},
-			want: Machine{0.5, 768 << 20},
+			want: Limits{0.5, 768 << 20},
 		},
 		{
 			name: "no limits, version 2",
@@ -41,7 +41,7 @@ func TestRead(t *testing.T) {
 				"sys/fs/cgroup/user.slice/memory.max": "max\n",
 				"sys/fs/cgroup/user.slice/cpu.max":    "max 100000\n",
 			},
-			want: Machine{},
+			want: Limits{},
 		},
 		{"a group above has less", map[string]string{
 			"proc/self/cgroup":                    "0::/job/step\n",
@@ -51,7 +51,7 @@ func TestRead(t *testing.T) {
 			"sys/fs/cgroup/job/cpu.max":           "300000 100000\n",
 			"sys/fs/cgroup/job/other/memory.max":  "1\n",
 			"sys/fs/cgroup/memory/no/controllers": "",
-		}, Machine{3, 4 << 30}},
+		}, Limits{3, 4 << 30}},
 		{
 			name: "a container, version 1: its group is the top",
 			files: map[string]string{
@@ -65,14 +65,14 @@ func TestRead(t *testing.T) {
 				"sys/fs/cgroup/unified/cgroup.controllers":    "\n",
 				"sys/fs/cgroup/memory/a/b/limit_of_somebodys": "1\n",
 			},
-			want: Machine{1.5, 768 << 20},
+			want: Limits{1.5, 768 << 20},
 		},
 		{"no limits, version 1", map[string]string{
 			"proc/self/cgroup":                           "4:memory:/\n1:cpu:/\n",
 			"sys/fs/cgroup/memory/memory.limit_in_bytes": none,
 			"sys/fs/cgroup/cpu/cpu.cfs_quota_us":         "-1\n",
 			"sys/fs/cgroup/cpu/cpu.cfs_period_us":        "100000\n",
-		}, Machine{}},
+		}, Limits{}},
 		{
 			name: "nonsense",
 			files: map[string]string{
@@ -81,7 +81,7 @@ func TestRead(t *testing.T) {
 				"sys/fs/cgroup/memory.max": "many\n",
 				"sys/fs/cgroup/cpu.max":    "1\n",
 			},
-			want: Machine{},
+			want: Limits{},
 		},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
@@ -91,16 +91,16 @@ func TestRead(t *testing.T) {
 				require.NoError(t, os.MkdirAll(filepath.Dir(at), 0o755))
 				require.NoError(t, os.WriteFile(at, []byte(text), 0o644))
 			}
-			require.Equal(t, tc.want, readMachine(root))
+			require.Equal(t, tc.want, Read(root))
 		})
 	}
 }
 
 func TestJobs(t *testing.T) {
-	require.Equal(t, 1, Machine{Processors: 0.5, Memory: 768 << 20}.Jobs(1<<30))
-	require.Equal(t, 1, Machine{Memory: 1 << 30}.Jobs(1<<30))
-	require.GreaterOrEqual(t, Machine{}.Jobs(1<<30), 1)
-	require.EqualValues(t, 576<<20, Machine{Memory: 768 << 20}.Largest())
-	require.EqualValues(t, 100, Machine{Memory: 200}.Largest())
-	require.Zero(t, Machine{}.Largest())
+	require.Equal(t, 1, Limits{Processors: 0.5, Memory: 768 << 20}.Jobs(1<<30))
+	require.Equal(t, 1, Limits{Memory: 1 << 30}.Jobs(1<<30))
+	require.GreaterOrEqual(t, Limits{}.Jobs(1<<30), 1)
+	require.EqualValues(t, 576<<20, Limits{Memory: 768 << 20}.Largest())
+	require.EqualValues(t, 100, Limits{Memory: 200}.Largest())
+	require.Zero(t, Limits{}.Largest())
 }
