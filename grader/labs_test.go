@@ -20,7 +20,6 @@ import (
 	"distlabs/grader/labcheck"
 	"distlabs/grader/marks"
 	"distlabs/grader/marks/settings"
-	"distlabs/grader/runner"
 	"distlabs/grader/runner/machine"
 	"distlabs/grader/runner/runnertest"
 	"distlabs/labrpc/cmd/support/testcache"
