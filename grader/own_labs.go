@@ -12,6 +12,8 @@ import (
 
 // addLab adds an instructor's lab to the table. Call it from func init in a new file that is named after the lab, such
 // as lab6-twophase.go. Updates never touch that file. See docs/maintainers/adding-a-lab.md.
+//
+//lint:ignore U1000 only an instructor's own files call it
 func addLab(lab marks.Lab) {
 	_, file, _, _ := runtime.Caller(1)
 	var err error
