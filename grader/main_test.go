@@ -65,7 +65,7 @@ func theCourse(t *testing.T) *runner.Course {
 // courseOnDisk reads all files of the real course.
 func courseOnDisk(t *testing.T) *release.Course {
 	t.Helper()
-	tree, err := release.ReadFolder(runnertest.Root(t))
+	tree, err := release.ReadPaths(runnertest.Root(t), ".")
 	require.NoError(t, err)
 	return &release.Course{Tree: tree, Labs: labs}
 }

@@ -51,7 +51,7 @@ func TestWorkInAReleaseFolderIsKept(t *testing.T) {
 	require.NoError(t, RemoveFolder(dir, io.Discard))
 	require.NoDirExists(t, dir)
 	require.NoFileExists(t, ArchiveOf(dir))
-	kept, err := ReadFolder(edits)
+	kept, err := ReadPaths(edits, ".")
 	require.NoError(t, err)
 	same(t, work, kept)
 }
