@@ -21,7 +21,7 @@ var timeEquality = &analysis.Analyzer{
 			}
 			for node := range ast.Preorder(file) {
 				if comparesTimes(pass.TypesInfo, node) {
-					pass.Reportf(node.Pos(), "this also compares time zones; use Equal, IsZero or instant.Or")
+					pass.Reportf(node.Pos(), "this also compares time zones; use Equal, IsZero or calendar.Or")
 				}
 			}
 		}

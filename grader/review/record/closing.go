@@ -1,7 +1,6 @@
 package record
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -33,7 +32,7 @@ func (r *Record) Closings(late marks.Late) (all Closings) {
 		}
 	}
 	for _, s := range r.Students {
-		add(s.Name, cmp.Or(r.Submissions[s.Submission].Deadline.At, s.Deadline.At))
+		add(s.Name, calendar.Or(r.Submissions[s.Submission].Deadline.At, s.Deadline.At))
 	}
 	for _, e := range r.Doubts.Extensions {
 		add(e.Student, e.Until)
