@@ -106,7 +106,7 @@ func getASentence(t *testing.T, labName, healthy string, bad []badSample) {
 	dir := t.TempDir()
 	_, err = recipe.WriteClass(course, lab, dir, 0)
 	require.NoError(t, err)
-	handIns, _, err := intake.Discover([]string{dir}, lab.Dirs())
+	sources, _, err := intake.Discover([]string{dir}, lab.Dirs())
 	require.NoError(t, err)
 	// The gradings take turns with one store, so that only the first builds and runs the stubs.
 	db, err := store.Open(t.Context(), filepath.Join(t.TempDir(), "runs.db"), store.Work)
@@ -121,9 +121,9 @@ func getASentence(t *testing.T, labName, healthy string, bad []badSample) {
 				require.NoError(t, err)
 				some.Parts = append(some.Parts, marks.Part{Name: name[len(name)-2:], Tests: []marks.Test{test}})
 			}
-			at := slices.IndexFunc(handIns, func(h intake.Source) bool { return h.Student == b.student })
+			at := slices.IndexFunc(sources, func(h intake.Source) bool { return h.Student == b.student })
 			require.GreaterOrEqual(t, at, 0)
-			grade := gradeOnce(t, db, &some, handIns[at])[0]
+			grade := gradeOnce(t, db, &some, sources[at])[0]
 			bad := grade.Parts[0].Tests[0]
 			other := grade.Parts[1].Tests[0]
 			require.Equal(t, marks.Pass, other.Verdict)
@@ -179,7 +179,7 @@ func TestCostlyAServiceOnABadRaft(t *testing.T) {
 	some.Parts = []marks.Part{{Name: "5A", Tests: []marks.Test{test}}}
 	_, files, err := recipe.Submission(course, lab, "samples/class/lab5-kvraft/eve.txtar")
 	require.NoError(t, err)
-	grade := gradeOnce(t, nil, &some, handInOf(t, "eve", files))[0]
+	grade := gradeOnce(t, nil, &some, sourceOf(t, "eve", files))[0]
 	require.Zero(t, grade.Points)
 	require.Equal(t, marks.Own, grade.Base)
 	require.Regexp(t, `^lab4-raft/election\.go:\d+:\d+: .*termOfLast undefined`, grade.Rejection.Lines[0])
@@ -255,8 +255,8 @@ func TestWithoutOtherLabs(t *testing.T) {
 	require.NotEmpty(t, raft)
 }
 
-// handInOf writes the files of a student into a new folder.
-func handInOf(t *testing.T, student string, files map[string][]byte) intake.Source {
+// sourceOf writes the files of a student into a new folder.
+func sourceOf(t *testing.T, student string, files map[string][]byte) intake.Source {
 	t.Helper()
 	dir := filepath.Join(t.TempDir(), student)
 	require.NoError(t, disk.ReplaceAll(dir, files))
@@ -264,7 +264,7 @@ func handInOf(t *testing.T, student string, files map[string][]byte) intake.Sour
 }
 
 // gradeOnce grades submissions with one run of each test, without a sandbox. If db is nil, it uses a temporary store.
-func gradeOnce(t *testing.T, db *store.Store, lab *marks.Lab, handIns ...intake.Source) []*marks.Grade {
+func gradeOnce(t *testing.T, db *store.Store, lab *marks.Lab, sources ...intake.Source) []*marks.Grade {
 	t.Helper()
 	grading := &batch.Grading{
 		Course:   theCourse(t),
@@ -275,7 +275,7 @@ func gradeOnce(t *testing.T, db *store.Store, lab *marks.Lab, handIns ...intake.
 		Progress: format.Silent{},
 		Store:    db,
 	}
-	grades, err := grading.Grade(t.Context(), handIns, func(*marks.Grade) error { return nil })
+	grades, err := grading.Grade(t.Context(), sources, func(*marks.Grade) error { return nil })
 	require.NoError(t, err)
 	return grades
 }

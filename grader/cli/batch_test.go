@@ -67,7 +67,7 @@ func (e job) grade() (err error) {
 	if e.Race {
 		lab = lab.UnderRace()
 	}
-	handIns, _, err := intake.Discover(e.Paths, lab.Dirs())
+	sources, _, err := intake.Discover(e.Paths, lab.Dirs())
 	if err != nil {
 		return err
 	}
@@ -94,7 +94,7 @@ func (e job) grade() (err error) {
 		Elsewhere: store.IsServer(e.DB),
 	}
 	pages := report.New(report.Report{Review: review.Review{Out: e.Out, Lab: lab}, Plan: plan})
-	grades, err := g.Grade(context.Background(), handIns, pages.Student)
+	grades, err := g.Grade(context.Background(), sources, pages.Student)
 	return errors.Join(err, pages.Write(grades))
 }
 
@@ -158,7 +158,7 @@ func gradingJob(t *testing.T, runs int, recipes ...string) job {
 	course := runnertest.Toy(t)
 	e := job{Root: course.Root, Runs: runs}
 	for _, recipe := range recipes {
-		e.Paths = append(e.Paths, handInOf(t, course, recipe).Path)
+		e.Paths = append(e.Paths, sourceOf(t, course, recipe).Path)
 	}
 	e.useNewFolder(t)
 	return e
@@ -355,7 +355,7 @@ func TestCostlyTheServerDies(t *testing.T) {
 // Runs for identical submissions in the same grading are not runs that had been made before it.
 func TestIdenticalSubmissionsAreNotOldRuns(t *testing.T) {
 	course := runnertest.Toy(t)
-	h := handInOf(t, course, referenceRecipe)
+	h := sourceOf(t, course, referenceRecipe)
 	for _, before := range []int{0, 3} {
 		g := gradingOf(t, course, 1)
 		g.Plan.Salt = t.Name() // no other test has made these runs

@@ -79,13 +79,13 @@ func madeUpReport(t *testing.T) *report.Report {
 		every[test.Name] = broken
 	}
 	var grades []*marks.Grade
-	add := func(student string, results marks.Results, trouble *marks.Rejection) {
+	add := func(student string, results marks.Results, rejection *marks.Rejection) {
 		sub := &intake.Submission{
 			Student: student,
 			Paths:   map[string]string{"coordinator.go": "a-folder/coordinator.go"},
 			LeftOut: []marks.LeftOut{{Path: "essay.md", Why: "not a .go file"}},
 		}
-		c := marks.Score(lab, sub.Submitted(), r.Plan, nil, results, trouble)
+		c := marks.Score(lab, sub.Submitted(), r.Plan, nil, results, rejection)
 		c.HandIn = "hand-ins/" + student
 		c.AddCommands()
 		if student == "cleo" {

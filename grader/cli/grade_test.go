@@ -37,19 +37,19 @@ const (
 	panicRecipe     = "testdata/verdicts/panics.txtar"
 )
 
-// handInOf writes the files of a recipe into a folder with its name.
-func handInOf(t *testing.T, c *runner.Course, recipe string) intake.Source {
+// sourceOf writes the files of a recipe into a folder with its name.
+func sourceOf(t *testing.T, c *runner.Course, recipe string) intake.Source {
 	t.Helper()
-	return handInFor(t, c, &c.Labs[0], recipe)
+	return sourceFor(t, c, &c.Labs[0], recipe)
 }
 
-func handInFor(t *testing.T, c *runner.Course, lab *marks.Lab, recipe string) intake.Source {
+func sourceFor(t *testing.T, c *runner.Course, lab *marks.Lab, recipe string) intake.Source {
 	t.Helper()
 	runnertest.Slow(t) // what a test hands in is graded
-	return writeHandIn(t, c, lab, recipe)
+	return writeSource(t, c, lab, recipe)
 }
 
-func writeHandIn(t *testing.T, c *runner.Course, lab *marks.Lab, path string) intake.Source {
+func writeSource(t *testing.T, c *runner.Course, lab *marks.Lab, path string) intake.Source {
 	t.Helper()
 	r, files, err := recipe.Submission(c, lab, path)
 	require.NoError(t, err)
@@ -80,9 +80,9 @@ func gradingFor(t *testing.T, c *runner.Course, lab *marks.Lab, runs int) *batch
 }
 
 // gradeAll grades submissions without writing a report.
-func gradeAll(t *testing.T, g *batch.Grading, handIns ...intake.Source) []*marks.Grade {
+func gradeAll(t *testing.T, g *batch.Grading, sources ...intake.Source) []*marks.Grade {
 	t.Helper()
-	grades, err := g.Grade(t.Context(), handIns, discard)
+	grades, err := g.Grade(t.Context(), sources, discard)
 	require.NoError(t, err)
 	return grades
 }
@@ -139,13 +139,13 @@ func reportsOn(t *testing.T, course *runner.Course, lab *marks.Lab, pattern stri
 		t.Log("skipping memory.txtar, because memory limits need Linux's /proc")
 		recipes = slices.DeleteFunc(recipes, func(recipe string) bool { return filepath.Base(recipe) == "memory.txtar" })
 	}
-	var handIns []intake.Source
+	var sources []intake.Source
 	for _, recipe := range recipes {
-		handIns = append(handIns, writeHandIn(t, course, lab, recipe))
+		sources = append(sources, writeSource(t, course, lab, recipe))
 	}
-	grades := gradeAll(t, gradingFor(t, course, lab, runs), handIns...)
+	grades := gradeAll(t, gradingFor(t, course, lab, runs), sources...)
 	for i, recipe := range recipes {
-		t.Run(handIns[i].Student, func(t *testing.T) {
+		t.Run(sources[i].Student, func(t *testing.T) {
 			grades[i].AddCommands()
 			// The stacks do not always include a running goroutine; TestCheck has such a line.
 			for _, e := range grades[i].Failures() {
@@ -153,7 +153,7 @@ func reportsOn(t *testing.T, course *runner.Course, lab *marks.Lab, pattern stri
 			}
 			var b strings.Builder
 			require.NoError(t, report.WriteText(&b, grades[i]))
-			got := strings.ReplaceAll(b.String(), filepath.Dir(handIns[i].Path)+"/", "")
+			got := strings.ReplaceAll(b.String(), filepath.Dir(sources[i].Path)+"/", "")
 			got = lintText.ReplaceAllString(got, "$1…")
 			golden(t, strings.TrimSuffix(recipe, ".txtar")+".golden", got)
 		})
@@ -179,7 +179,7 @@ func TestStoppedGradingSkips(t *testing.T) {
 	course := runnertest.Toy(t)
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
-	h := handInOf(t, course, referenceRecipe)
+	h := sourceOf(t, course, referenceRecipe)
 	grading := gradingOf(t, course, 3)
 	grading.Store = nil // without earlier results
 	grades, err := grading.Grade(ctx, []intake.Source{h, h}, discard)
@@ -207,7 +207,7 @@ func TestAFullStoreEndsTheGrading(t *testing.T) {
 		"CREATE TRIGGER full BEFORE INSERT ON grader_results BEGIN SELECT RAISE(ABORT, 'the disk is full'); END")
 	require.NoError(t, err)
 	grading.Store = db
-	h := handInOf(t, course, referenceRecipe)
+	h := sourceOf(t, course, referenceRecipe)
 	_, err = grading.Grade(t.Context(), []intake.Source{h}, func(c *marks.Grade) error {
 		require.Fail(t, "somebody was told", c.Student)
 		return nil
@@ -218,7 +218,7 @@ func TestAFullStoreEndsTheGrading(t *testing.T) {
 // An error of the course is never the student's fault.
 func TestOurOwnFaultsAreBroken(t *testing.T) {
 	course := runnertest.Toy(t)
-	h := handInOf(t, course, referenceRecipe)
+	h := sourceOf(t, course, referenceRecipe)
 	ours := func(change func(*marks.Lab)) *marks.Grade {
 		change(&course.Labs[0])
 		grades := gradeAll(t, gradingOf(t, course, 1), h)

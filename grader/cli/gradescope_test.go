@@ -23,7 +23,7 @@ import (
 
 // The test uses the .zip as Gradescope does: it unpacks the files and grades a submission. The
 // container's folders are temporary ones, and the grader is compiled for this machine.
-func TestCostlyAutograderGradesAHandIn(t *testing.T) {
+func TestCostlyAutograderGradesASubmission(t *testing.T) {
 	runnertest.Costly(t)
 	if runtime.GOOS != "linux" {
 		t.Skip("Gradescope's containers are Linux")

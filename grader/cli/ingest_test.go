@@ -20,7 +20,7 @@ import (
 func TestExportsAreGraded(t *testing.T) {
 	course := runnertest.Toy(t)
 	lab := &course.Labs[0]
-	good := handInOf(t, course, referenceRecipe)
+	good := sourceOf(t, course, referenceRecipe)
 	var entries []intaketest.Entry
 	for _, name := range []string{"counter.go", "greet.go"} {
 		text, err := os.ReadFile(filepath.Join(good.Path, name))
@@ -32,15 +32,15 @@ func TestExportsAreGraded(t *testing.T) {
 	export := intaketest.Zip(t, filepath.Join(t.TempDir(), "export.zip"),
 		intaketest.Entry{Name: "ada_LATE_1_10_lab.tar.zst", Text: string(nested)},
 		intaketest.Entry{Name: "mallory_2_11_lab.zip", Text: "no zip"})
-	handIns, leftOut, err := intake.Discover([]string{export}, lab.Dirs())
+	sources, leftOut, err := intake.Discover([]string{export}, lab.Dirs())
 	require.NoError(t, err)
 	require.Empty(t, leftOut)
 	damaged := intake.Source{Student: "eve", Path: filepath.Join(t.TempDir(), "eve.zip")}
 	require.NoError(t, os.WriteFile(damaged.Path, []byte("PK\x03\x04"), 0o644))
-	all := gradeAll(t, gradingOf(t, course, 1), append([]intake.Source{damaged}, handIns...)...)
+	all := gradeAll(t, gradingOf(t, course, 1), append([]intake.Source{damaged}, sources...)...)
 	require.Equal(t, marks.CauseIngest, all[0].Rejection.Cause)
 	require.Contains(t, all[0].Rejection.Text, "it is not a readable .zip")
-	require.NotZero(t, course.Date(damaged, lab).Unopened, "the download may be at fault")
+	require.NotZero(t, course.Date(damaged, lab).UnreadWork, "the download may be at fault")
 
 	grades := all[1:] // of the export
 	require.Equal(t, marks.Pass, grades[0].Verdict())

@@ -140,7 +140,7 @@ func traced(t *testing.T, course *runner.Course, args ...string) *exec.Cmd {
 
 // correctedClass returns the report on a class of two, one of whom has made a typing error, and a corrected file.
 func correctedClass(t *testing.T, course *runner.Course) (out, fixed string) {
-	hand := handInOf(t, course, referenceRecipe)
+	hand := sourceOf(t, course, referenceRecipe)
 	dir := t.TempDir()
 	for _, student := range []string{"ada", "ben"} {
 		require.NoError(t, os.CopyFS(filepath.Join(dir, "class", student), os.DirFS(hand.Path)))
@@ -236,7 +236,7 @@ func TestForgetEndsAtAnyMoment(t *testing.T) {
 	runnertest.Slow(t)
 	course := runnertest.Toy(t)
 	lab := &course.Labs[0]
-	out := keptReport(t, lab, gradeFor(lab, "Xiomara", "x", "TestGreets0B"), gradeFor(lab, "ben", "b"))
+	out := reportWithState(t, lab, gradeFor(lab, "Xiomara", "x", "TestGreets0B"), gradeFor(lab, "ben", "b"))
 	mustRunGrader(t, course, "override", "-r", out, "Xiomara", "TestGreets0B", "1", "-reason", "x")
 	last := filesOf(t, out)
 	moments := 0

@@ -51,15 +51,15 @@ func reportOn(t *testing.T, lab *marks.Lab, grades ...*marks.Grade) string {
 	return r.Out
 }
 
-// keptReport writes a report with the options of its grading.
-func keptReport(t *testing.T, lab *marks.Lab, grades ...*marks.Grade) string {
+// reportWithState writes a report with the options of its grading.
+func reportWithState(t *testing.T, lab *marks.Lab, grades ...*marks.Grade) string {
 	t.Helper()
 	out := reportOn(t, lab, grades...)
-	require.NoError(t, keptOf(out, lab).Write())
+	require.NoError(t, stateOf(out, lab).Write())
 	return out
 }
 
-func keptOf(out string, lab *marks.Lab) grading.State {
+func stateOf(out string, lab *marks.Lab) grading.State {
 	return grading.State{
 		Options: grading.Options{Out: out, Lab: lab.Dir, Runs: 4, Salt: "test"},
 		LeftOut: []string{"essay.pdf is no archive"},

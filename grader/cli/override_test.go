@@ -20,7 +20,7 @@ func TestOverrideOfNamesakes(t *testing.T) {
 	first.ID = "1"
 	second := gradeFor(lab, "Wei-2", "Wei-2", "TestGreets0B")
 	second.ID = "2"
-	out := keptReport(t, lab, first, second)
+	out := reportWithState(t, lab, first, second)
 	mustRunGrader(t, course, "override", "-r", out, "Wei-2", "TestGreets0B", "2", "-reason", "it greets")
 	decided, err := record.ReadOverrides(out)
 	require.NoError(t, err)
@@ -37,7 +37,7 @@ func TestOverrideInAnOldFolder(t *testing.T) {
 	course := runnertest.Toy(t)
 	lab := &course.Labs[0]
 	ada := gradeFor(lab, "ada", "a")
-	out := keptReport(t, lab, ada, gradeFor(lab, "gone", "g"))
+	out := reportWithState(t, lab, ada, gradeFor(lab, "gone", "g"))
 	require.NoError(t, reportIn(out, lab).Write([]*marks.Grade{ada}))
 	override := func(points string) error {
 		return runGrader(t.Context(), course, "override", "-r", out, "ada", "TestGreets0B", points, "-reason", "rude")
@@ -56,7 +56,7 @@ func TestOverrideInAnOldFolder(t *testing.T) {
 func TestOverrideInAReportWithoutBonusParts(t *testing.T) {
 	course := runnertest.Toy(t)
 	lab := &course.Labs[0]
-	out := keptReport(t, lab, gradeFor(lab, "ada", "a", "TestCountsUp0A"))
+	out := reportWithState(t, lab, gradeFor(lab, "ada", "a", "TestCountsUp0A"))
 	lab.Parts[1].Bonus = true
 	require.Equal(t, 8, lab.Points())
 	mustRunGrader(t, course, "override", "-r", out, "ada", "TestCountsUp0A", "3", "-reason", "unfair")
@@ -85,7 +85,7 @@ func TestOverrideOfWhatWasWithheld(t *testing.T) {
 }
 
 // A late submission also loses points that a person has given, but not more than it has.
-func TestOverrideOfALateHandIn(t *testing.T) {
+func TestOverrideOfALateSubmission(t *testing.T) {
 	lab := &runnertest.Toy(t).Labs[0]
 	grade := gradeFor(lab, "ada", "a", "TestCountsUp0A", "TestCountsForTwo0A", "TestGreets0B")
 	grade.BeLate(&marks.Lateness{Late: true, Cost: 3})

@@ -25,9 +25,9 @@ func TestPagesOfAGradedClass(t *testing.T) {
 	course.Harness = opened.Harness
 	lab := &course.Labs[0]
 	lab.Late = marks.Late{PerDay: 3}
-	stub := handInOf(t, course, "testdata/verdicts/stub.txtar")
+	stub := sourceOf(t, course, "testdata/verdicts/stub.txtar")
 	intaketest.Write(t, stub.Path, map[string]string{"labrpc/simtest/version.txt": "0123456789ab\n"})
-	late := handInOf(t, course, referenceRecipe)
+	late := sourceOf(t, course, referenceRecipe)
 	late.Deadline = time.Date(2026, 11, 20, 23, 59, 0, 0, time.UTC)
 	late.At = late.Deadline.Add(time.Hour)
 	late.Notes = []string{"of several hand-ins of this student the newest was graded"}
@@ -88,7 +88,7 @@ func requireLinksAndTraces(t *testing.T, pages *report.Report) {
 }
 
 // Students do not see the paths of submissions.
-func TestStudentsAreNotToldWhereHandInsLie(t *testing.T) {
+func TestStudentsAreNotToldTheirSubmissionsPath(t *testing.T) {
 	lab := &runnertest.Toy(t).Labs[0]
 	grade := gradeFor(lab, "ada", "handed/in/here")
 	require.Equal(t, "handed/in/here", grade.HandIn)

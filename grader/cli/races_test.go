@@ -31,7 +31,7 @@ func TestReportOnARace(t *testing.T) {
 // part once. That is so even if all runs are under the race detector.
 func TestADataRaceCostsOnce(t *testing.T) {
 	course := runnertest.Toy(t)
-	h := handInOf(t, course, "testdata/races/race.txtar")
+	h := sourceOf(t, course, "testdata/races/race.txtar")
 	const runs = 12 // a single run under the race detector can miss the race
 	for name, lab := range map[string]marks.Lab{
 		"mixed":                       *mixed(&course.Labs[0]),
@@ -52,7 +52,7 @@ func TestAFailureUnderTheDetectorIsANote(t *testing.T) {
 	course := runnertest.Toy(t)
 	lab := markstest.Only(course.Labs[0], "TestFailsUnderTheDetector").UnderRace()
 	lab.Tells = marks.TellAll
-	h := handInOf(t, course, referenceRecipe)
+	h := sourceOf(t, course, referenceRecipe)
 	pages := report.New(report.Report{Review: review.Review{Out: t.TempDir(), Lab: lab}, Plan: marks.Plan{Runs: 1}})
 	write := func(g *marks.Grade) error {
 		g.AddCommands()

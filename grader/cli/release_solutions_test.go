@@ -33,7 +33,7 @@ func TestSolutionsWaitForTheClosingTime(t *testing.T) {
 	require.ErrorContains(t, check(due, true, 9), "new term")
 
 	out := filepath.Join("out", "toy")
-	require.NoError(t, keptOf(out, markstest.Toy()).Write())
+	require.NoError(t, stateOf(out, markstest.Toy()).Write())
 	rec := &record.Record{Lab: "lab0-toy", Students: []*record.Student{
 		{Key: "1", Name: "ada", Deadline: deadline.Deadline{At: day(10)}},
 		{Key: "2", Name: "ben", Deadline: deadline.Deadline{At: day(14)}},

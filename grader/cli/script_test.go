@@ -157,7 +157,7 @@ func writeReport(ts *testscript.TestScript, _ bool, args []string) {
 		ts.Check(r.Student(g))
 	}
 	ts.Check(r.Write(grades))
-	ts.Check(keptOf(r.Out, lab).Write())
+	ts.Check(stateOf(r.Out, lab).Write())
 }
 
 // unzipped returns the contents of all files in a zip archive, or the text itself if it is not an archive.

@@ -46,7 +46,7 @@ func TestDiscoverKnowsTheLabsBelow(t *testing.T) {
 func TestTheReferenceCountsAlsoBesideFullMarks(t *testing.T) {
 	course := runnertest.Toy(t)
 	till(course).Counts = marks.Reference
-	h := handInFor(t, course, till(course), "testdata/sets/reference.txtar")
+	h := sourceFor(t, course, till(course), "testdata/sets/reference.txtar")
 	grades := gradeAll(t, gradingFor(t, course, till(course), 1), h)
 	require.Equal(t, marks.Reference, grades[0].Base)
 	require.Equal(t, grades[0].Max, grades[0].Points)
@@ -59,15 +59,15 @@ func TestTheReferenceCountsAlsoBesideFullMarks(t *testing.T) {
 func TestPagesOfASet(t *testing.T) {
 	course := runnertest.Toy(t)
 	lab := till(course)
-	var handIns []intake.Source
+	var sources []intake.Source
 	for _, name := range []string{"alone", "below-does-not-compile", "reference"} {
-		handIns = append(handIns, handInFor(t, course, lab, "testdata/sets/"+name+".txtar"))
+		sources = append(sources, sourceFor(t, course, lab, "testdata/sets/"+name+".txtar"))
 	}
-	wrong := handInFor(t, course, lab, "testdata/sets/counts-by-one.txtar")
+	wrong := sourceFor(t, course, lab, "testdata/sets/counts-by-one.txtar")
 	const wrongSign = "package till\n\nfunc Sign(customer string) string { return customer }\n"
 	intaketest.Write(t, wrong.Path, map[string]string{"sign.go": wrongSign})
 	pages := report.New(report.Report{Review: review.Review{Out: t.TempDir(), Lab: lab}, Plan: marks.Plan{Runs: 1}})
-	grades, err := gradingFor(t, course, lab, 1).Grade(t.Context(), append(handIns, wrong), pages.Student)
+	grades, err := gradingFor(t, course, lab, 1).Grade(t.Context(), append(sources, wrong), pages.Student)
 	require.NoError(t, err)
 	require.NoError(t, pages.Write(grades))
 

@@ -30,7 +30,7 @@ func newUndecided(t *testing.T) *undecided {
 	db, err := store.Open(t.Context(), filepath.Join(t.TempDir(), "grader.db"), store.Work)
 	require.NoError(t, err)
 	t.Cleanup(func() { require.NoError(t, db.Close()) })
-	return &undecided{Course: course, hand: handInOf(t, course, referenceRecipe), store: db}
+	return &undecided{Course: course, hand: sourceOf(t, course, referenceRecipe), store: db}
 }
 
 // grade grades the submission with one test, and passes the result to done.
@@ -121,7 +121,7 @@ func TestNothingIsRunTwice(t *testing.T) {
 func TestFilesOfAFailureAreTaken(t *testing.T) {
 	course := runnertest.Toy(t)
 	lab := markstest.Only(course.Labs[0], "TestLeavesFiles")
-	h := handInOf(t, course, referenceRecipe)
+	h := sourceOf(t, course, referenceRecipe)
 	pages := report.New(report.Report{Review: review.Review{Out: t.TempDir(), Lab: lab}, Plan: marks.Plan{Runs: 1}})
 	grades, err := gradingFor(t, course, lab, 1).Grade(t.Context(), []intake.Source{h}, pages.Student)
 	require.NoError(t, err)

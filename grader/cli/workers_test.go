@@ -27,7 +27,7 @@ import (
 func TestWorkersGoOnAlone(t *testing.T) {
 	course := runnertest.Toy(t)
 	lab := till(course)
-	h := handInFor(t, course, lab, "testdata/sets/counts-by-one.txtar")
+	h := sourceFor(t, course, lab, "testdata/sets/counts-by-one.txtar")
 	want := gradeAll(t, gradingFor(t, course, lab, 2), h)
 
 	db, err := store.Open(t.Context(), filepath.Join(t.TempDir(), "grader.db"), store.Work)

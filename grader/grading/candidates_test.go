@@ -170,7 +170,7 @@ func TestAForcedCommitMentionsNewerWorkThatCannotBeGraded(t *testing.T) {
 		var o Options
 		o.Revision = s.history[0].id
 		r := s.find(o)
-		require.NotEmpty(t, r.class.readCommit(r.handIn, r.Newer.ID).Faulty)
+		require.NotEmpty(t, r.class.readCommit(r.source, r.Newer.ID).Faulty)
 		require.Equal(t, s.history[1].id, r.Newer.ID)
 	}
 	check("package toy\n" + strings.Repeat("// too large\n", 1<<19))
@@ -377,8 +377,8 @@ func (s *gitStudent) grade(out string, extension int) (g *marks.Grade, graded []
 	require.NoError(s, err)
 	g = chooser{class: c}.Choose(c.Sources[0], func(h intake.Source) *marks.Grade {
 		sub, err := c.reader().Read(h, s.lab)
-		if trouble, ok := errors.AsType[*marks.Rejection](err); ok && s.folder != "" {
-			g := marks.Score(s.lab, sub.Submitted(), marks.Plan{Runs: 1}, nil, nil, trouble)
+		if rejection, ok := errors.AsType[*marks.Rejection](err); ok && s.folder != "" {
+			g := marks.Score(s.lab, sub.Submitted(), marks.Plan{Runs: 1}, nil, nil, rejection)
 			g.ID = h.ID
 			return g
 		}

@@ -51,7 +51,7 @@ func (ch chooser) Choose(h intake.Source, grade func(intake.Source) *marks.Grade
 	g := grades[&r.Candidates[r.Counted]]
 	r.keepKeys(g)
 	g.Choice = &r.Choice
-	g.Doubts = r.handIn.TimeRemarks // the choice holds the doubts about the history
+	g.Doubts = r.source.TimeRemarks // the choice holds the doubts about the history
 	return g
 }
 
@@ -99,7 +99,7 @@ func withNewScores(was marks.Choice, again *marks.Grade) *marks.Choice {
 // reveal which ones matter.
 func (r *repository) forPreview() intake.Source {
 	h := r.newest
-	h.TimeRemarks = slices.Clone(r.handIn.TimeRemarks)
+	h.TimeRemarks = slices.Clone(r.source.TimeRemarks)
 	if r.class.DryRun {
 		for _, d := range choose.Doubts(&r.Choice) {
 			if !r.Evidence.IsClassUnfetched(d) { // the class gets one warning instead
@@ -110,7 +110,7 @@ func (r *repository) forPreview() intake.Source {
 	if len(r.Candidates) > 1 { // it isn't known yet which commit counts
 		h.Faulty = ""
 		h.Warnings = nil
-		h.Notes = slices.Clone(r.handIn.Notes)
+		h.Notes = slices.Clone(r.source.Notes)
 		for _, c := range r.Candidates {
 			penalty := fmt.Sprint("late penalty ", c.Penalty)
 			if c.Penalty == choose.Unlimited {

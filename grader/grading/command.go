@@ -18,7 +18,7 @@ func (o Options) arguments() []string {
 	if !o.SaltTyped {
 		o.Salt = "" // it is secret, and the command finds it in its file or its variable
 	}
-	all := append(keptFlags(reflect.ValueOf(o)), o.ProgramFlags...)
+	all := append(storedFlags(reflect.ValueOf(o)), o.ProgramFlags...)
 	if db := string(o.DB); !o.DB.IsZero() && db != filepath.Join(o.Out, "grader.db") {
 		all = append(all, "-db "+format.ShellPath(db))
 	}
@@ -48,12 +48,12 @@ func (o Options) RegradeCommand(folder string) string {
 	return format.Grader() + " regrade " + strings.Join(slices.Concat(o.ProgramFlags, folders), " ")
 }
 
-// keptFlags returns the flags of a struct that a report stores and that differ from their defaults. Each flag is named
+// storedFlags returns the flags of a struct that a report stores and that differ from their defaults. Each flag is named
 // after its JSON key.
-func keptFlags(options reflect.Value) (flags []string) {
+func storedFlags(options reflect.Value) (flags []string) {
 	for field, value := range options.Fields() {
 		if field.Anonymous {
-			flags = append(flags, keptFlags(value)...)
+			flags = append(flags, storedFlags(value)...)
 			continue
 		}
 		key, _, _ := strings.Cut(field.Tag.Get("json"), ",")

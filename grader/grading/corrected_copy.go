@@ -75,7 +75,7 @@ func (c *Class) copy(own intake.Source, files []string, to string, by *record.Co
 	}
 	by.Of = work.Digest()
 	by.Upload = "none"
-	if !own.IsRepository() && sub.Unopened.Why == "" {
+	if !own.IsRepository() && sub.UnreadWork.Why == "" {
 		by.Upload = own.Checksum()
 	}
 	placed := make(map[string][]byte)

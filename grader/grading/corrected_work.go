@@ -47,7 +47,7 @@ func (c *Class) correct(all []record.Correction) (outdated []string, err error) 
 			return nil, err
 		}
 		facts := c.submissions[by.ID]
-		facts.Unopened.IsNew = facts.Unopened.Why != "" && !c.covers(by, c.Sources[i], facts.Unopened)
+		facts.UnreadWork.IsNew = facts.UnreadWork.Why != "" && !c.covers(by, c.Sources[i], facts.UnreadWork)
 		c.submissions[by.ID] = facts
 		if versions[j], err = c.copied(versions[j], filepath.Join(c.Out, filepath.FromSlash(by.Copy))); err != nil {
 			return nil, err
@@ -57,18 +57,18 @@ func (c *Class) correct(all []record.Correction) (outdated []string, err error) 
 	return outdated, nil
 }
 
-// madeFor returns the digest of the files that a correction was made for, and the [intake.UnreadWork.Upload] of any unopened
+// madeFor returns the digest of the files that a correction was made for, and the [intake.UnreadWork.Upload] of any unread
 // work beside them.
-func madeFor(by record.Correction) (files, unopened string) {
+func madeFor(by record.Correction) (files, unreadWork string) {
 	n := min(len(by.Of), 2*sha256.Size)
 	return by.Of[:n], by.Of[n:]
 }
 
 // correctedVersion returns the index of the version that a correction was made for, or -1.
 func (c *Class) correctedVersion(versions []intake.Source, by record.Correction) (int, error) {
-	files, unopened := madeFor(by)
+	files, unreadWork := madeFor(by)
 	for i, h := range slices.Backward(versions) {
-		upload := cmp.Or(unopened, by.Upload)
+		upload := cmp.Or(unreadWork, by.Upload)
 		if files == "" && !h.At.After(by.When) || upload != "" && !h.IsRepository() && upload == h.Checksum() {
 			return i, nil
 		}
@@ -78,7 +78,7 @@ func (c *Class) correctedVersion(versions []intake.Source, by record.Correction)
 				return i, err
 			}
 			work := c.withoutOtherLabs(sub)
-			isWithdrawn := unopened != "" && c.submissions[by.ID].Unopened.Why == "" && !c.hasWork(work)
+			isWithdrawn := unreadWork != "" && c.submissions[by.ID].UnreadWork.Why == "" && !c.hasWork(work)
 			if (files == work.Digest() || files == sub.Digest()) && !isWithdrawn {
 				return i, nil
 			}
@@ -96,18 +96,18 @@ func (c *Class) hasWork(sub *intake.Submission) bool {
 	return !areUntouched(sub.Files, stubs)
 }
 
-// unknownUpload is what version 0.19 stored in a correction to a repository, whose misplaced work wasn't unopened yet.
+// unknownUpload is what version 0.19 stored in a correction to a repository, whose misplaced work didn't count as unread.
 const unknownUpload = "unknown"
 
-// covers reports whether some unopened work was already there when the staff made a correction.
+// covers reports whether some unread work was already there when the staff made a correction.
 func (c *Class) covers(by record.Correction, h intake.Source, work intake.UnreadWork) bool {
-	if _, unopened := madeFor(by); unopened != "" || by.Upload != "" && by.Upload != unknownUpload {
-		return by.Upload == work.Upload || c.isSameUnopened(h, unopened, work.Upload)
+	if _, unreadWork := madeFor(by); unreadWork != "" || by.Upload != "" && by.Upload != unknownUpload {
+		return by.Upload == work.Upload || c.isSameUnreadWork(h, unreadWork, work.Upload)
 	}
-	if was := c.earlier.Submissions[by.ID].Unopened; was.Why != "" {
+	if was := c.earlier.Submissions[by.ID].UnreadWork; was.Why != "" {
 		return was.Upload == work.Upload && !was.IsNew
 	}
-	// An older grader didn't count this work as unopened, but its result mentions the files that it left out.
+	// An older grader didn't count this work as unread, but its result mentions the files that it left out.
 	var own marks.Grade
 	if disk.ReadJSON(filepath.Join(c.Out, record.BeforeFolder, filepath.Base(by.Copy), record.GradeFile), &own) != nil {
 		return true // a regrade's new folder lacks it, but has the same submissions
@@ -119,9 +119,9 @@ func (c *Class) covers(by record.Correction, h intake.Source, work intake.Unread
 	return !slices.ContainsFunc(work.Names(), func(name string) bool { return !strings.Contains(mentions, name) })
 }
 
-// isSameUnopened reports whether two values of [intake.UnreadWork.Upload] stand for the same work. For a repository,
+// isSameUnreadWork reports whether two values of [intake.UnreadWork.Upload] stand for the same work. For a repository,
 // version 0.18 stored the commit instead.
-func (c *Class) isSameUnopened(h intake.Source, a, b string) bool {
+func (c *Class) isSameUnreadWork(h intake.Source, a, b string) bool {
 	if a == b || a == "" || b == "" || !h.IsRepository() {
 		return a == b
 	}
@@ -129,7 +129,7 @@ func (c *Class) isSameUnopened(h intake.Source, a, b string) bool {
 		if len(upload) < 2*sha1.Size {
 			return upload
 		}
-		return c.readCommit(h, upload).Unopened.Upload
+		return c.readCommit(h, upload).UnreadWork.Upload
 	}
 	a = resolve(a)
 	return a != "" && a == resolve(b)

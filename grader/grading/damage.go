@@ -67,8 +67,8 @@ func (c *Class) repositoriesWithoutGrades() (ids []string) {
 // hasCompleteFetches reports whether the record of fetches shows everything that earlier gradings could have seen. That is
 // the case if the fetches ran without a gap from before the deadline until the last grading.
 func (r *repository) hasCompleteFetches() bool {
-	gradedAt := r.class.earlier.Submissions[r.handIn.ID].ReadAt
-	coveredUntil := calendar.Or(r.handIn.Deadline, gradedAt)
+	gradedAt := r.class.earlier.Submissions[r.source.ID].ReadAt
+	coveredUntil := calendar.Or(r.source.Deadline, gradedAt)
 	if gradedAt.IsZero() || r.Evidence == nil {
 		return false
 	}

@@ -10,14 +10,16 @@ import (
 	"distlabs/grader/review/record"
 )
 
-func (t *term) card() string { return filepath.Join(t.out, "staff", t.last.Slug, record.GradeFile) }
+func (t *term) gradeFile() string {
+	return filepath.Join(t.out, "staff", t.last.Slug, record.GradeFile)
+}
 
 func TestLostEvidenceHoldsAGrade(t *testing.T) {
-	story := func(damage func(card string) error) func(*term) {
+	story := func(damage func(gradeFile string) error) func(*term) {
 		return func(t *term) {
 			t.on(1).expectOf(t.main, 2)
-			require.NoError(t, damage(t.card()))
-			t.on(2).push(t.commitOn(t.main, ten, noonOf(-1))) // only the card showed that this is backdated
+			require.NoError(t, damage(t.gradeFile()))
+			t.on(2).push(t.commitOn(t.main, ten, noonOf(-1))) // only the stored grade showed that this is backdated
 			for range 2 {
 				t.last = t.gradeAt(t.main, t.out, 0)
 				require.True(t, t.isHeld())
@@ -28,15 +30,15 @@ func TestLostEvidenceHoldsAGrade(t *testing.T) {
 	}
 	runTerms(t, false, map[string]func(*term){
 		"missing card": story(os.Remove),
-		"empty card":   story(func(card string) error { return os.Truncate(card, 0) }),
+		"empty card":   story(func(gradeFile string) error { return os.Truncate(gradeFile, 0) }),
 	})
 }
 
-func TestFetchesReplaceALostCard(t *testing.T) {
+func TestFetchesReplaceALostGrade(t *testing.T) {
 	runTerms(t, true, map[string]func(*term){
 		"backdated commit": func(t *term) {
 			t.on(1).expect(2)
-			require.NoError(t, os.Remove(t.card()))
+			require.NoError(t, os.Remove(t.gradeFile()))
 			t.on(2).push(t.commitOn(t.main, ten, noonOf(-1)))
 			t.on(3).expect(8)
 		},

@@ -154,7 +154,7 @@ func (r *repository) storedEvidence(i int) commits.Evidence {
 func (r *repository) forRegrade(e commits.Evidence, dated intake.Source) (_ commits.Evidence, head intake.Source) {
 	e.ReadAt = calendar.Or(e.ReadAt, time.Now())
 	if e.Head != "" {
-		return e, r.class.readCommit(r.handIn, e.Head)
+		return e, r.class.readCommit(r.source, e.Head)
 	}
 	if dated.History != nil && !wasEmpty(r.earlier) {
 		e.Head = dated.History.Commit.ID
@@ -210,7 +210,7 @@ func (r *repository) gradingsUpTo(was commits.Evidence) []commits.Span {
 	showsGap := func(d commits.Doubt) bool { return d.IsAboutClone() || d.Kind == commits.Unsearched }
 	wasIncomplete := r.earlier != nil && r.earlier.Choice != nil && slices.ContainsFunc(r.earlier.Choice.Doubts, showsGap)
 	sawOnlyLastFetch := was.Fetches != nil && was.Fetches[len(was.Fetches)-1].Commit == was.Head
-	wasUnfetched := r.class.earlier.Submissions[r.handIn.ID].Listing.IsUnfetched
+	wasUnfetched := r.class.earlier.Submissions[r.source.ID].Listing.IsUnfetched
 	if was.ReadAt.IsZero() || wasIncomplete || wasUnfetched || sawOnlyLastFetch {
 		return all
 	}
@@ -289,7 +289,7 @@ func (r *repository) readGraph(graded commits.History, head intake.Source) error
 		if err != nil {
 			return err
 		}
-		h := r.handIn.For(c.Lab.Dirs())
+		h := r.source.For(c.Lab.Dirs())
 		h.History = &graded
 		if graded.Graph, err = h.Graph(c.Box, stubs); err != nil {
 			return err

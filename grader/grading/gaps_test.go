@@ -24,7 +24,7 @@ func TestWarningAboutStoppedFetches(t *testing.T) {
 		"after the closing time": {lastFetch: noonOf(8), closesAt: noonOf(7)},
 		"an hour ago":            {lastFetch: noonOf(10).Add(-time.Hour)},
 	} {
-		r := &repository{class: &Class{Lab: lab}, handIn: intake.Source{Deadline: gitDeadline}}
+		r := &repository{class: &Class{Lab: lab}, source: intake.Source{Deadline: gitDeadline}}
 		r.Rule = commits.Best
 		r.ClosesAt = tc.closesAt
 		r.Evidence = &commits.Evidence{ReadAt: noonOf(10), Fetches: []commits.Span{{First: noonOf(-1), Last: tc.lastFetch}}}

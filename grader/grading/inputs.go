@@ -157,7 +157,7 @@ func (c *Class) checkSubmissions(dated []intake.Source) error {
 	var changed []string
 	for _, h := range dated {
 		// A regrade reads the commit that was corrected. If that is refused, the grading may have read a later one.
-		isRefusedCommit := h.IsRepository() && h.Digest == "" && h.Unopened.Why != ""
+		isRefusedCommit := h.IsRepository() && h.Digest == "" && h.UnreadWork.Why != ""
 		was, found := c.earlier.Submissions[h.ID]
 		if !found && c.hasCopies || was.Files != "" && !isRefusedCommit && !c.hasGradedFiles(h) {
 			changed = append(changed, format.Plain(h.Student))

@@ -27,7 +27,7 @@ func TestPreview(t *testing.T) {
 	roster, err := record.ReadRoster(file)
 	require.NoError(t, err)
 	due := time.Date(2026, 11, 30, 23, 59, 59, 0, time.UTC)
-	handIns := []intake.Source{
+	sources := []intake.Source{
 		{
 			Student:  "Ada",
 			Path:     "class/ada",
@@ -47,7 +47,7 @@ func TestPreview(t *testing.T) {
 		},
 	}
 	lab := runnertest.Toy(t).Labs[0]
-	p, err := newPreview(&lab, handIns, roster, matching.New(roster.List().Rows, nil, intake.Teams(handIns)),
+	p, err := newPreview(&lab, sources, roster, matching.New(roster.List().Rows, nil, intake.Teams(sources)),
 		&deadline.Dates{Zone: "Europe/Berlin"},
 		[]string{"essay.pdf is no submission"}, new(deadline.Deadlines))
 	require.NoError(t, err)
@@ -78,8 +78,8 @@ func TestPreview(t *testing.T) {
 	}, slices.Delete(lines, uncertain, uncertain+1))
 	require.ErrorContains(t, p.Err(), "1 uncertain case")
 
-	for i := range handIns {
-		handIns[i].Deadline = time.Time{}
+	for i := range sources {
+		sources[i].Deadline = time.Time{}
 	}
 	out.Reset()
 	require.NoError(t, p.Summary(&out))

@@ -20,7 +20,7 @@ type repository struct {
 	marks.Choice
 
 	class   *Class
-	handIn  intake.Source // as it was found, before any commit was read
+	source  intake.Source // as it was found, before any commit was read
 	earlier *marks.Grade  // the previous grade; may be nil
 
 	graph    commits.Graph
@@ -34,7 +34,7 @@ type repository struct {
 	newest  intake.Source     // the last candidate after it was read
 	digests map[string]string // of the graded files, by commit
 
-	unopened intake.UnreadWork // of the last candidate that has such work and could earn points
+	unreadWork intake.UnreadWork // of the last candidate that has such work and could earn points
 }
 
 // findCandidates sets c.repositories. dated holds the submissions after they were read, and is updated for the preview.
@@ -59,7 +59,7 @@ func (c *Class) findCandidates(dated []intake.Source) {
 	c.repositories = make(map[string]*repository)
 	for i, r := range found {
 		if r != nil {
-			c.repositories[r.handIn.ID] = r
+			c.repositories[r.source.ID] = r
 			r.checkListedTime()
 			dated[i] = r.forPreview()
 		}
@@ -69,13 +69,13 @@ func (c *Class) findCandidates(dated []intake.Source) {
 // readRepository finds the candidates of submission i. It returns nil if the graded files don't come from a commit.
 // dated is the submission after it was read, and earlier is its previous grade, if there is one.
 func (c *Class) readRepository(i int, dated intake.Source, earlier *marks.Grade) *repository {
-	r := &repository{class: c, handIn: c.Sources[i], earlier: earlier, digests: make(map[string]string)}
+	r := &repository{class: c, source: c.Sources[i], earlier: earlier, digests: make(map[string]string)}
 	r.Rule = c.ruleFor(i)
 	if r.Rule == commits.Best && c.Regrades != "" && (earlier == nil || earlier.Choice == nil) {
 		r.Rule = commits.Newest // the report doesn't show which other commits there were
 	}
-	if until := c.Lab.Late.Until; until > 0 && !r.handIn.Deadline.IsZero() {
-		r.ClosesAt = calendar.Closing(r.handIn.Deadline, until)
+	if until := c.Lab.Late.Until; until > 0 && !r.source.Deadline.IsZero() {
+		r.ClosesAt = calendar.Closing(r.source.Deadline, until)
 	}
 	facts, ok := r.gatherFacts(i, dated)
 	if !ok {
@@ -114,18 +114,18 @@ func (r *repository) gatherFacts(i int, dated intake.Source) (f commits.Facts, o
 	} else {
 		e, head = r.forRegrade(e, dated)
 	}
-	if e.OnTime != nil && !e.OnTime.Deadline.Equal(r.handIn.Deadline) {
+	if e.OnTime != nil && !e.OnTime.Deadline.Equal(r.source.Deadline) {
 		e.OnTime = nil
 	}
 	r.Evidence = new(e.In(r.zone()))
-	f = commits.Facts{Rule: r.Rule, IsPersonal: c.isForced(i), HandedIn: r.handIn.At}
+	f = commits.Facts{Rule: r.Rule, IsPersonal: c.isForced(i), HandedIn: r.source.At}
 
 	if r.isEmpty = c.Regrades != "" && wasEmpty(r.earlier); !r.isEmpty {
 		graded := head.History
 		if r.Rule == commits.Forced || graded == nil {
 			graded = dated.History
 		}
-		hasOwnFiles := dated.History == nil && head.Digest != "" && usesCheckout(r.handIn)
+		hasOwnFiles := dated.History == nil && head.Digest != "" && usesCheckout(r.source)
 		if hasOwnFiles || graded == nil && r.Rule == commits.Forced && !dated.Unread {
 			return f, false // there are uncommitted changes, or the forced commit doesn't exist
 		}
@@ -161,23 +161,23 @@ func (r *repository) readHistory(graded commits.History, head intake.Source, rec
 
 // zone returns the course's time zone.
 func (r *repository) zone() *time.Location {
-	if !r.handIn.Deadline.IsZero() {
-		return r.handIn.Deadline.Location()
+	if !r.source.Deadline.IsZero() {
+		return r.source.Deadline.Location()
 	}
 	zone, _ := r.class.In() // reading the deadlines has checked it
 	return zone
 }
 
-// apply reads the commits of a decision, and stores it in r.Choice. dated is r.handIn after it was read.
+// apply reads the commits of a decision, and stores it in r.Choice. dated is r.source after it was read.
 func (r *repository) apply(d commits.Decision, dated intake.Source) {
 	isTooLate := r.Rule == commits.OnTime && d.Options != nil && r.isIgnored(d.Options[0])
 	switch {
 	case r.isEmpty: // a fetch may have changed that since
 		r.refuse("the repository has no commit yet")
 	case isTooLate && dated.History != nil: // the commit's date is on time, but the fetches show otherwise
-		r.refuse("the repository had no commit at the deadline, " + format.Time(r.handIn.Deadline))
+		r.refuse("the repository had no commit at the deadline, " + format.Time(r.source.Deadline))
 	case isTooLate, d.Options == nil, r.isDatedByItself(dated):
-		r.addCandidate(r.handIn, dated, commits.Option{})
+		r.addCandidate(r.source, dated, commits.Option{})
 	default:
 		for _, option := range d.Options {
 			version := r.at(option)
@@ -210,7 +210,7 @@ func (r *repository) readVersion(version, dated intake.Source) intake.Source {
 
 // refuse adds a candidate without any files.
 func (r *repository) refuse(reason string) {
-	refused := r.handIn.Refused(reason)
+	refused := r.source.Refused(reason)
 	r.addCandidate(refused, r.class.read(refused), commits.Option{})
 }
 
@@ -222,12 +222,12 @@ func (r *repository) isDatedByItself(dated intake.Source) bool {
 
 // isIgnored reports whether -before-deadline keeps a commit from counting.
 func (r *repository) isIgnored(option commits.Option) bool {
-	return r.Rule == commits.OnTime && option.At.After(r.handIn.Deadline.Add(r.class.Grace))
+	return r.Rule == commits.OnTime && option.At.After(r.source.Deadline.Add(r.class.Grace))
 }
 
 // at returns the submission at a commit and a time.
 func (r *repository) at(option commits.Option) intake.Source {
-	h := r.handIn
+	h := r.source
 	h.Revision = intake.Revision{Name: option.Commit.ID}
 	h.At = calendar.Or(h.At, option.At.In(r.zone()))
 	if due := h.Deadline.Add(r.class.Grace); r.Rule.FollowsDeadline() && !option.At.After(due) && !option.Commit.At.After(due) {
@@ -243,7 +243,7 @@ func (r *repository) addCandidate(version, dated intake.Source, option commits.O
 		r.digests[option.Commit.ID] = dated.Digest
 	}
 	if r.penaltyOf(dated) != choose.Unlimited {
-		r.unopened = cmp.Or(dated.Unopened, r.unopened)
+		r.unreadWork = cmp.Or(dated.UnreadWork, r.unreadWork)
 	}
 	if r.hasCandidate(dated.Digest) {
 		return
@@ -306,7 +306,7 @@ func (r *repository) addDoubt(d commits.Doubt) {
 func (r *repository) digestAt(id string) string {
 	digest, ok := r.digests[id]
 	if !ok {
-		h := r.handIn
+		h := r.source
 		h.Revision = intake.Revision{Name: id}
 		h.At = r.Evidence.ReadAt // with a time, the history isn't searched
 		digest = r.class.read(h).Digest

@@ -128,8 +128,8 @@ func (s *semester) publish(c *Class) []string {
 
 func (s *semester) score(c *Class, h intake.Source) *marks.Grade {
 	sub, err := c.reader().Read(h, s.lab)
-	var trouble *marks.Rejection
-	if !errors.As(err, &trouble) {
+	var rejection *marks.Rejection
+	if !errors.As(err, &rejection) {
 		require.NoError(s, err)
 	}
 	results := make(marks.Results)
@@ -139,7 +139,7 @@ func (s *semester) score(c *Class, h intake.Source) *marks.Grade {
 			results[test.Name][0].Verdict = marks.Fail
 		}
 	}
-	g := marks.Score(s.lab, sub.Submitted(), marks.Plan{Runs: 1}, nil, results, trouble)
+	g := marks.Score(s.lab, sub.Submitted(), marks.Plan{Runs: 1}, nil, results, rejection)
 	for i := range g.Parts {
 		g.Parts[i].Files = sub.Digest()
 	}

@@ -13,7 +13,7 @@ import (
 
 // The names in grading.json stay, because earlier versions have written them. The file has absolute paths, and only the
 // options that another command needs.
-func TestKeptOptions(t *testing.T) {
+func TestStoredOptions(t *testing.T) {
 	t.Chdir(t.TempDir())
 	kept := State{
 		Options: Options{

@@ -73,14 +73,14 @@ func (c *Class) hasGradedFiles(h intake.Source) bool {
 	if was.Files == h.Digest || !was.ByFileTimes || h.IsRepository() {
 		return was.Files == h.Digest
 	}
-	return h.Unopened.Why != "" || c.reader().Date(h.ByFileTimes(), c.Lab).Digest == was.Files
+	return h.UnreadWork.Why != "" || c.reader().Date(h.ByFileTimes(), c.Lab).Digest == was.Files
 }
 
 // contentsOf returns the value for [matching.Version.Contents], for an upload that has been read. The staff's
 // decisions store keys that are made from it, so its format must not change.
 func contentsOf(h intake.Source) string {
 	const unread = "unread " // with the name, because two unreadable uploads need not be equal
-	text := fmt.Sprintln(cmp.Or(h.Digest+h.Unopened.Upload, unread+h.Student), "[]")
+	text := fmt.Sprintln(cmp.Or(h.Digest+h.UnreadWork.Upload, unread+h.Student), "[]")
 	return fmt.Sprintf("%.8x", sha256.Sum256([]byte(text)))
 }
 
@@ -91,7 +91,7 @@ func (c *Class) isBlank(h intake.Source, lab *marks.Lab) bool {
 		err = nil
 	}
 	stubs, stubsErr := c.course.StubsOf(lab)
-	if err != nil || stubsErr != nil || sub.Unopened.Why != "" {
+	if err != nil || stubsErr != nil || sub.UnreadWork.Why != "" {
 		return false
 	}
 	return areUntouched(lab.FilesOf(lab, sub.Files), stubs)

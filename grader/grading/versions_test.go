@@ -181,7 +181,7 @@ func TestAnotherVersionOfTheSameUploadKeepsItsTime(t *testing.T) {
 		worksheetTimes: map[int]time.Time{0: submitted},
 		students:       make([]people.Team, 1),
 	}
-	h := intake.Source{ID: "ada", At: submitted, Digest: "by its name", Unopened: intake.UnreadWork{Why: "a.zip"}}
+	h := intake.Source{ID: "ada", At: submitted, Digest: "by its name", UnreadWork: intake.UnreadWork{Why: "a.zip"}}
 	facts := record.Submission{Files: h.Digest}
 	require.Empty(t, c.settleTime(0, &h, &facts))
 	require.Equal(t, submitted, facts.At)

@@ -224,7 +224,7 @@ func (w *week) correct(s *submitter, fixed draft) {
 		require.NotEqual(w, s.uploads, s.seen, "only a change since the grading may prevent it: %v", err)
 		return
 	}
-	by.Of += w.record().Submissions[record.Key(g)].Unopened.Upload // as in Stored.Correct
+	by.Of += w.record().Submissions[record.Key(g)].UnreadWork.Upload // as in Stored.Correct
 	require.NoError(w, stored.replace(g, w.score(c, h), by, copied))
 	s.wasCorrected = true
 	if s.seen == s.uploads && w.record().Students[s.row].Submission != s.newestName {

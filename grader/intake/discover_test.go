@@ -20,7 +20,7 @@ import (
 var toy = []string{"lab0-toy"}
 
 // Discover distinguishes a submission from a folder of submissions.
-func TestDiscoverTellsOneHandInFromABatch(t *testing.T) {
+func TestDiscoverTellsOneSubmissionFromABatch(t *testing.T) {
 	root := t.TempDir()
 	intaketest.Write(t, root, map[string]string{
 		"ada/counter.go":               "",
@@ -52,8 +52,8 @@ func TestDiscoverTellsOneHandInFromABatch(t *testing.T) {
 		"neither a folder nor an archive (.zip, .tar.gz, .tgz, .tar.zst, .tar.bz2, .tar.xz, .tar)")
 }
 
-func students(handIns []Source) (names []string) {
-	for _, h := range handIns {
+func students(sources []Source) (names []string) {
+	for _, h := range sources {
 		names = append(names, h.Student)
 	}
 	return names
@@ -163,7 +163,7 @@ func TestArchivesOfWindows(t *testing.T) {
 }
 
 // Moodle creates a folder for each student, which contains the archive.
-func TestTheOnlyArchiveOfAFolderIsTheHandIn(t *testing.T) {
+func TestTheOnlyArchiveOfAFolderIsTheSubmission(t *testing.T) {
 	dir := t.TempDir()
 	intaketest.Write(t, dir, map[string]string{"onlinetext.html": "done"})
 	intaketest.Zip(t, filepath.Join(dir, "lab.zip"), intaketest.File("counter.go"))

@@ -16,7 +16,7 @@ type UnreadWork struct {
 	Why string `json:"why"`
 
 	// Upload identifies the work, so that a decision about it doesn't apply to later work. It covers everything that was
-	// submitted, except in a repository, where it covers only the unopened files.
+	// submitted, except in a repository, where it covers only the unread files.
 	Upload string `json:"upload"`
 
 	// IfRejected is true if the work matters only in case the compiler or the linter rejects a graded file.
@@ -30,20 +30,20 @@ type UnreadWork struct {
 	misplaced string
 }
 
-// Names returns the base names of the unopened files. It returns nil for a refused submission, or a stored value.
+// Names returns the base names of the unread files. It returns nil for a refused submission, or a stored value.
 func (u UnreadWork) Names() []string { return linesOf(u.names) }
 
-// Misplaced returns the paths of the unopened .go files outside the labs' folders. It returns nil for a stored value.
+// Misplaced returns the paths of the unread .go files outside the labs' folders. It returns nil for a stored value.
 func (u UnreadWork) Misplaced() []string { return linesOf(u.misplaced) }
 
 func linesOf(text string) []string {
 	return strings.FieldsFunc(text, func(r rune) bool { return r == '\n' })
 }
 
-// FindUnopened returns the work that reading the submission has missed. tree, commit and err are the results of
+// FindUnreadWork returns the work that reading the submission has missed. tree, commit and err are the results of
 // [Source.Read], or err is that of [Tree.DropVersions]. stubs holds the stubs that the student seems not to have replaced,
 // by their names in [Submission.Files].
-func (h Source) FindUnopened(tree *Tree, commit *Commit, err error, stubs map[string][]byte) UnreadWork {
+func (h Source) FindUnreadWork(tree *Tree, commit *Commit, err error, stubs map[string][]byte) UnreadWork {
 	isCommit := commit != nil && commit.ID != ""
 	switch isRefused := errors.As(err, new(refusal)); {
 	case err == nil:

@@ -37,7 +37,7 @@ var (
 	UnclearExtension = unclearExtension
 	Unexplained      = unexplained
 	Unfinished       = unfinished
-	Unopened         = unopened
+	UnreadWork       = unreadWork
 	Unowned          = unowned
 	Unreadable       = unreadable
 

@@ -17,9 +17,9 @@ func TestUnreadWorkHoldsAGradeThatCouldRise(t *testing.T) {
 	}{
 		"all points":                {points: 2},
 		"all points with the bonus": {bonusParts: []int{1}, points: 2},
-		"a bonus is missing":        {bonusParts: []int{1}, points: 1, reason: review.Unopened.Reason()},
-		"only bonus parts":          {bonusParts: []int{0, 1}, points: 1, reason: review.Unopened.Reason()},
-		"a late penalty":            {points: 2, daysLate: 1, reason: review.Unopened.Reason()},
+		"a bonus is missing":        {bonusParts: []int{1}, points: 1, reason: review.UnreadWork.Reason()},
+		"only bonus parts":          {bonusParts: []int{0, 1}, points: 1, reason: review.UnreadWork.Reason()},
+		"a late penalty":            {points: 2, daysLate: 1, reason: review.UnreadWork.Reason()},
 	} {
 		t.Run(name, func(t *testing.T) {
 			c := newToyClass(t, t.TempDir(), canvasBook)
@@ -28,7 +28,7 @@ func TestUnreadWorkHoldsAGradeThatCouldRise(t *testing.T) {
 			}
 			c.ada.Parts[1].Tests[0].Points = tc.points
 			c.submit(c.ada, tc.daysLate)
-			c.facts.Unopened = intake.UnreadWork{Why: "greet (1).go wasn't graded", Upload: "both"}
+			c.facts.UnreadWork = intake.UnreadWork{Why: "greet (1).go wasn't graded", Upload: "both"}
 			c.write()
 			c.requireHeld(tc.reason)
 		})

@@ -457,50 +457,50 @@ func TestABusyMachineIsOurFault(t *testing.T) {
 		"goroutine 9 gp=0x3 m=nil [runnable]:\nx.y()\n\t/x.go:9\n"
 	const initializes = runs + "m/lab.init.0()\n\t/x.go:3\n"
 	for _, tc := range []struct {
-		name string
-		shot marks.RunConfig
-		p    Ending
-		want marks.Verdict
+		name   string
+		config marks.RunConfig
+		p      Ending
+		want   marks.Verdict
 	}{
 		{
-			name: "it had its time",
-			shot: marks.RunConfig{Processors: 1},
-			p:    Ending{Process: sandbox.Process{Used: lab.Limits.Real, Stderr: runs}},
-			want: marks.Fail,
+			name:   "it had its time",
+			config: marks.RunConfig{Processors: 1},
+			p:      Ending{Process: sandbox.Process{Used: lab.Limits.Real, Stderr: runs}},
+			want:   marks.Fail,
 		},
 		{
-			name: "it had a tenth",
-			shot: marks.RunConfig{Processors: 1},
-			p:    Ending{Process: sandbox.Process{Used: lab.Limits.Real / 10, Stderr: runs}},
-			want: marks.Broken,
+			name:   "it had a tenth",
+			config: marks.RunConfig{Processors: 1},
+			p:      Ending{Process: sandbox.Process{Used: lab.Limits.Real / 10, Stderr: runs}},
+			want:   marks.Broken,
 		},
 		{
-			name: "it had one of two processors",
-			shot: marks.RunConfig{Processors: 2},
-			p:    Ending{Process: sandbox.Process{Used: lab.Limits.Real, Stderr: runs}},
-			want: marks.Broken,
+			name:   "it had one of two processors",
+			config: marks.RunConfig{Processors: 2},
+			p:      Ending{Process: sandbox.Process{Used: lab.Limits.Real, Stderr: runs}},
+			want:   marks.Broken,
 		},
 		{
-			name: "it never begins",
-			shot: marks.RunConfig{Processors: 2},
-			p:    Ending{Process: sandbox.Process{Used: lab.Limits.Real / 10, Stderr: initializes}},
-			want: marks.Fail,
+			name:   "it never begins",
+			config: marks.RunConfig{Processors: 2},
+			p:      Ending{Process: sandbox.Process{Used: lab.Limits.Real / 10, Stderr: initializes}},
+			want:   marks.Fail,
 		},
 		{
-			name: "it waits",
-			shot: marks.RunConfig{Processors: 1},
-			p:    Ending{Process: sandbox.Process{Stderr: strings.ReplaceAll(runs, "runnable", "select")}},
-			want: marks.Fail,
+			name:   "it waits",
+			config: marks.RunConfig{Processors: 1},
+			p:      Ending{Process: sandbox.Process{Stderr: strings.ReplaceAll(runs, "runnable", "select")}},
+			want:   marks.Fail,
 		},
 		{
-			name: "in real time",
-			shot: marks.RunConfig{Processors: 1, RealTime: true},
-			p:    Ending{Process: sandbox.Process{Used: lab.Limits.Real, Stderr: runs}},
-			want: marks.Broken,
+			name:   "in real time",
+			config: marks.RunConfig{Processors: 1, RealTime: true},
+			p:      Ending{Process: sandbox.Process{Used: lab.Limits.Real, Stderr: runs}},
+			want:   marks.Broken,
 		},
 	} {
 		tc.p.Killed, tc.p.Exit = sandbox.Timeout, exitPanic
-		o := course.Check(marks.Run{Test: testX.Test, RunConfig: tc.shot}, lab, &tc.p)
+		o := course.Check(marks.Run{Test: testX.Test, RunConfig: tc.config}, lab, &tc.p)
 		require.Equal(t, tc.want, o.Verdict, "%s: %+v", tc.name, o.Failures)
 	}
 }

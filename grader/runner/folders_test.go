@@ -144,7 +144,7 @@ func TestOverlayOfASet(t *testing.T) {
 
 // A race in the code of another lab is the student's only if the submission runs on the student's
 // own files.
-func TestWhoseFramesOnWhichGround(t *testing.T) {
+func TestWhoseFramesOnWhichBase(t *testing.T) {
 	course := toyCourse(t)
 	counter, given := course.Path("lab0-toy/counter.go"), course.Path("lab0-toy/given.go")
 	race := func(file string) string {

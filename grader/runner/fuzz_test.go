@@ -48,11 +48,11 @@ func FuzzUpload(f *testing.F) {
 			second, secondErr := course.Read(h, lab)
 			require.Equal(t, firstErr == nil, secondErr == nil)
 			require.Equal(t, first.Files, second.Files)
-			require.Equal(t, first.Unopened, second.Unopened)
+			require.Equal(t, first.UnreadWork, second.UnreadWork)
 			if h.Student != "ada" {
 				classmates++
 				require.Equal(t, map[string][]byte{lab.Named(&course.Labs[0], "greet.go"): []byte(greeting)}, first.Files)
-				require.Zero(t, first.Unopened)
+				require.Zero(t, first.UnreadWork)
 			}
 		}
 		require.Equal(t, 2, classmates)

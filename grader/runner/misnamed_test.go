@@ -95,10 +95,10 @@ func TestFilesOfAnotherLab(t *testing.T) {
 		dir := t.TempDir()
 		intaketest.Write(t, dir, map[string]string{filepath.Join(folder, "till.go"): "package till"})
 		_, err := course.Read(intake.At(dir), &course.Labs[0])
-		var trouble *marks.Rejection
-		require.ErrorAs(t, err, &trouble)
-		require.Equal(t, marks.Mistake, trouble.Kind)
-		require.Contains(t, trouble.Lines[0], "lab1-till")
+		var rejection *marks.Rejection
+		require.ErrorAs(t, err, &rejection)
+		require.Equal(t, marks.Mistake, rejection.Kind)
+		require.Contains(t, rejection.Lines[0], "lab1-till")
 
 		intaketest.Write(t, dir, map[string]string{filepath.Join(folder, "greet.go"): "package toy"})
 		_, err = course.Read(intake.At(dir), &course.Labs[0])

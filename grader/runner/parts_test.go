@@ -47,9 +47,9 @@ func hello() string { return Greeting }
 			sub := intake.Of("ada", map[string][]byte{"counter.go": []byte(refused), "greet.go": []byte(tc.greet)})
 			warnings, err := course.VetParts(t.Context(), sub, lab)
 			if tc.kept == nil {
-				var trouble *marks.Rejection
-				require.ErrorAs(t, err, &trouble)
-				require.Equal(t, marks.CauseLint, trouble.Cause)
+				var rejection *marks.Rejection
+				require.ErrorAs(t, err, &rejection)
+				require.Equal(t, marks.CauseLint, rejection.Cause)
 				require.Len(t, sub.Files, 2, "nothing is taken out")
 				return
 			}
@@ -102,13 +102,13 @@ func TestAFileThatDoesNotCompileCostsWhatNeedsIt(t *testing.T) {
 			if err == nil {
 				err = course.compiles(t.Context(), sub, lab)
 			}
-			if trouble := new(marks.Rejection); errors.As(err, &trouble) {
-				_, err = course.Rest(t.Context(), sub, lab, trouble)
+			if rejection := new(marks.Rejection); errors.As(err, &rejection) {
+				_, err = course.Rest(t.Context(), sub, lab, rejection)
 			}
 			if !tc.kept {
-				var trouble *marks.Rejection
-				require.ErrorAs(t, err, &trouble)
-				require.Equal(t, marks.CauseCompile, trouble.Cause)
+				var rejection *marks.Rejection
+				require.ErrorAs(t, err, &rejection)
+				require.Equal(t, marks.CauseCompile, rejection.Cause)
 				require.Len(t, sub.Files, 2)
 				return
 			}
@@ -134,9 +134,9 @@ func TestAFileThatNeedsOneThatWasLeftOut(t *testing.T) {
 		"wave.go":  []byte("package toy\n\nfunc wave() { hand() }\n"),
 		"hello.go": []byte("package toy\n\nfunc hello() string { return one }\n"),
 	})
-	trouble := new(marks.Rejection)
-	require.ErrorAs(t, course.compiles(t.Context(), sub, lab), &trouble)
-	warnings, err := course.Rest(t.Context(), sub, lab, trouble)
+	rejection := new(marks.Rejection)
+	require.ErrorAs(t, course.compiles(t.Context(), sub, lab), &rejection)
+	warnings, err := course.Rest(t.Context(), sub, lab, rejection)
 	require.NoError(t, err)
 	grade := marks.Score(lab, sub.Submitted(), marks.Plan{}, warnings, nil, nil)
 	require.Equal(t, []marks.Refused{

@@ -56,8 +56,8 @@ func (c *Course) read(from intake.Source, lab *marks.Lab) (*intake.Submission, e
 		err = tree.DropVersions(slices.Collect(maps.Values(stubs)))
 	}
 	if err != nil {
-		unopened := from.FindUnopened(tree, commit, err, nil)
-		return &intake.Submission{Student: from.Student, Commit: commit, Unopened: unopened}, unreadable(err)
+		unreadWork := from.FindUnreadWork(tree, commit, err, nil)
+		return &intake.Submission{Student: from.Student, Commit: commit, UnreadWork: unreadWork}, unreadable(err)
 	}
 	sub := &intake.Submission{
 		Student:  from.Student,
@@ -132,8 +132,8 @@ func (c *Course) read(from intake.Source, lab *marks.Lab) (*intake.Submission, e
 			sub.Warnings = append(sub.Warnings, workElsewhere(from, owner.Dir, places, late)...)
 		}
 	}
-	sub.Unopened = from.FindUnopened(tree, commit, nil, allUnwritten)
-	for _, name := range sub.Unopened.Misplaced() {
+	sub.UnreadWork = from.FindUnreadWork(tree, commit, nil, allUnwritten)
+	for _, name := range sub.UnreadWork.Misplaced() {
 		base := path.Base(name)
 		hasStub := allUnwritten[base] != nil && sub.Files[base] != nil
 		if hasStub && !unchanged(lab.FilesOf(lab, sub.Files), stubs) { // the other cases have their warnings already
@@ -229,7 +229,7 @@ func (c *Course) Date(h intake.Source, lab *marks.Lab) intake.Source {
 		h = h.AtCommit(*sub.Commit)
 	}
 	h.Warnings = sub.Warnings
-	h.Unopened = sub.Unopened
+	h.UnreadWork = sub.UnreadWork
 	h.Missing = sub.Missing
 	if sub.Files != nil {
 		h.Digest = sub.Digest()

@@ -132,12 +132,12 @@ func TestRepositoryInARepository(t *testing.T) {
 	w.Git("clone", "-q", w.Dir, clone)
 	for _, at := range []string{w.Bare(), clone} {
 		_, err := course.Read(intake.At(at), &course.Labs[0])
-		trouble := new(marks.Rejection)
-		require.ErrorAs(t, err, &trouble)
-		require.Equal(t, "no .go file of lab0-toy was submitted", trouble.Text)
-		require.Len(t, trouble.Lines, 1)
-		require.Contains(t, trouble.Lines[0], "git rm --cached lab0-toy && git add lab0-toy")
-		require.Contains(t, course.Date(intake.At(at), &course.Labs[0]).Faulty, trouble.Lines[0])
+		rejection := new(marks.Rejection)
+		require.ErrorAs(t, err, &rejection)
+		require.Equal(t, "no .go file of lab0-toy was submitted", rejection.Text)
+		require.Len(t, rejection.Lines, 1)
+		require.Contains(t, rejection.Lines[0], "git rm --cached lab0-toy && git add lab0-toy")
+		require.Contains(t, course.Date(intake.At(at), &course.Labs[0]).Faulty, rejection.Lines[0])
 	}
 
 	// The command works.

@@ -21,8 +21,8 @@ import (
 	"distlabs/grader/intake/intaketest"
 )
 
-// Work counts as unopened unless the grader has seen that there is none.
-func TestUnopenedWork(t *testing.T) {
+// Work counts as unread unless the grader has seen that there is none.
+func TestUnreadWork(t *testing.T) {
 	course := toyCourse(t)
 	lab := &course.Labs[0]
 	stubs, err := course.Stubs(lab)
@@ -41,7 +41,7 @@ func TestUnopenedWork(t *testing.T) {
 	type files = map[string]string
 	for name, tc := range map[string]struct {
 		files files
-		want  string // a part of the reason; "" if nothing is unopened
+		want  string // a part of the reason; "" if nothing is unread
 	}{
 		"unsupported":      {files{"a.7z": "7z"}, "a.7z"},
 		"a disk image":     {files{"a.dmg": "x"}, "a.dmg"},
@@ -67,7 +67,7 @@ func TestUnopenedWork(t *testing.T) {
 	} {
 		dir := t.TempDir()
 		intaketest.Write(t, dir, tc.files)
-		got := course.Date(intake.At(dir), lab).Unopened
+		got := course.Date(intake.At(dir), lab).UnreadWork
 		require.Contains(t, got.Why, tc.want, name)
 		require.Equal(t, tc.want == "", got == intake.UnreadWork{}, name)
 	}
@@ -143,7 +143,7 @@ func TestUnreadWorkBesideOtherFiles(t *testing.T) {
 	type uploads = []upload
 	for name, tc := range map[string]struct {
 		uploads    uploads
-		holds      string // the forms with unopened work
+		holds      string // the forms with unread work
 		ifRejected bool
 		inMoodle   string // the version of greet.go that Moodle's export gives, if that matters
 	}{
@@ -284,8 +284,8 @@ func TestUnreadWorkBesideOtherFiles(t *testing.T) {
 		for form, h := range forms {
 			sub, _ := course.Read(h, lab)
 			isHeld := strings.Contains(tc.holds, strings.Replace(form, "clone", "commit", 1))
-			assert.Equal(t, isHeld, sub.Unopened.Why != "", "%s in a %s: %s", name, form, sub.Unopened.Why)
-			assert.Equal(t, isHeld && tc.ifRejected, sub.Unopened.IfRejected, "%s in a %s", name, form)
+			assert.Equal(t, isHeld, sub.UnreadWork.Why != "", "%s in a %s: %s", name, form, sub.UnreadWork.Why)
+			assert.Equal(t, isHeld && tc.ifRejected, sub.UnreadWork.IfRejected, "%s in a %s", name, form)
 			if form == "moodle" && tc.inMoodle != "" {
 				assert.Equal(t, tc.inMoodle, string(sub.Files["greet.go"]), name)
 			}
@@ -307,7 +307,7 @@ func TestAVersionOutsideTheLabsFolderInARepository(t *testing.T) {
 	requireHeld := func(isHeld bool) {
 		t.Helper()
 		for _, at := range []string{w.Dir, w.Bare()} {
-			require.Equal(t, isHeld, course.Date(intake.At(at), lab).Unopened.Why != "", at)
+			require.Equal(t, isHeld, course.Date(intake.At(at), lab).UnreadWork.Why != "", at)
 		}
 	}
 	w.Commit(1, map[string]string{"lab0-toy/greet.go": work, "lab0-toy/counter.go": string(reference["counter.go"])})
@@ -337,7 +337,7 @@ func TestAnArchiveWithTheNameOfAFolder(t *testing.T) {
 			for _, form := range []string{"clone", "folder"} {
 				found, _, err := intake.Discover([]string{dir}, lab.Dirs())
 				require.NoError(t, err)
-				require.Equal(t, isHeld, course.Date(found[0], lab).Unopened.Why != "", "%s beside a %s", age, form)
+				require.Equal(t, isHeld, course.Date(found[0], lab).UnreadWork.Why != "", "%s beside a %s", age, form)
 				require.NoError(t, os.RemoveAll(filepath.Join(dir, "ada", ".git")))
 			}
 		}

@@ -18,10 +18,10 @@ func TestVetRefusesALineOnce(t *testing.T) {
 	course := toyCourse(t)
 	files := map[string][]byte{"a.go": []byte("package toy\n\nimport \"os\"\nimport \"unsafe\"\n")}
 	_, err := course.Vet(t.Context(), intake.Of("ada", files), &course.Labs[0])
-	var trouble *marks.Rejection
-	require.ErrorAs(t, err, &trouble)
-	require.Len(t, trouble.Lines, 1)
-	require.Contains(t, trouble.Lines[0], "a.go:4: ForbiddenImport: Package unsafe")
+	var rejection *marks.Rejection
+	require.ErrorAs(t, err, &rejection)
+	require.Len(t, rejection.Lines, 1)
+	require.Contains(t, rejection.Lines[0], "a.go:4: ForbiddenImport: Package unsafe")
 }
 
 // A file that cannot be parsed is refused, because the compiler may accept it.
@@ -30,10 +30,10 @@ func TestVetStopsWhatItCannotRead(t *testing.T) {
 	nested := strings.Repeat("(", 200_000) + "unsafe.Sizeof(1)" + strings.Repeat(")", 200_000)
 	deep := "package toy\n\nimport \"unsafe\"\n\nvar x = " + nested + "\n"
 	_, err := course.Vet(t.Context(), intake.Of("ada", map[string][]byte{"a.go": []byte(deep)}), &course.Labs[0])
-	var trouble *marks.Rejection
-	require.ErrorAs(t, err, &trouble)
-	require.Equal(t, marks.CauseCompile, trouble.Cause)
-	require.Contains(t, trouble.Lines[0], "nesting")
+	var rejection *marks.Rejection
+	require.ErrorAs(t, err, &rejection)
+	require.Equal(t, marks.CauseCompile, rejection.Cause)
+	require.Contains(t, rejection.Lines[0], "nesting")
 }
 
 // A submission for which the lint does not end is refused after a limited time.
@@ -49,8 +49,8 @@ func TestVetEnds(t *testing.T) {
 	course := toyCourse(t)
 	sub := intake.Of("ada", map[string][]byte{"a.go": []byte(doubled.String())})
 	_, err := course.Vet(t.Context(), sub, &course.Labs[0])
-	var trouble *marks.Rejection
-	require.ErrorAs(t, err, &trouble)
-	require.Equal(t, marks.CauseLint, trouble.Cause)
-	require.Contains(t, trouble.Lines[0], "within 1s")
+	var rejection *marks.Rejection
+	require.ErrorAs(t, err, &rejection)
+	require.Equal(t, marks.CauseLint, rejection.Cause)
+	require.Contains(t, rejection.Lines[0], "within 1s")
 }

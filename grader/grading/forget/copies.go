@@ -40,11 +40,11 @@ func (f *eraser) addCopies(reports []*storedReport, paths []string) {
 
 // addOverlays adds erasures for the overlays of a submission, which are named after the path that the staff typed.
 func (f *eraser) addOverlays(r *storedReport, g *marks.Grade) {
-	handIn := record.OwnHandIn(r.dir, g)
+	submission := record.OwnSubmission(r.dir, g)
 	if g.Exported {
-		handIn = filepath.Join(handIn, g.ID)
+		submission = filepath.Join(submission, g.ID)
 	}
-	for _, source := range []string{handIn, filepath.Join(r.dir, "staff", g.Slug, "_code")} {
+	for _, source := range []string{submission, filepath.Join(r.dir, "staff", g.Slug, "_code")} {
 		for _, path := range []string{source, filepath.Join(source, r.record.Lab)} {
 			if overlay := filepath.Join(f.Overlays, format.Slug(locate.Absolute(path))); source != "" && disk.Exists(overlay) {
 				f.addPath(overlay, overlay+": an overlay of the submission")

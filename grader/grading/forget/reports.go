@@ -151,7 +151,7 @@ func (f *eraser) read(r *storedReport, reports []*storedReport) error {
 		return err
 	}
 	for _, g := range grades {
-		r.submissions = append(r.submissions, filepath.Base(record.OwnHandIn(r.dir, g)))
+		r.submissions = append(r.submissions, filepath.Base(record.OwnSubmission(r.dir, g)))
 	}
 	r.record.Name(grades)
 	r.grades = slices.Clone(grades)

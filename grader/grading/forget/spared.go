@@ -205,7 +205,7 @@ func (r *storedReport) findOrigins(course *runner.Course) {
 	r.origins = make(map[*marks.Grade]origin)
 	for _, g := range r.grades {
 		// If the search fails, we mustn't offer to remove what could be a whole export.
-		o := origin{locate.Absolute(record.OwnHandIn(r.dir, g)), g.Exported || g.Corrected != nil}
+		o := origin{locate.Absolute(record.OwnSubmission(r.dir, g)), g.Exported || g.Corrected != nil}
 		if i := grading.IndexOf(found, g); i >= 0 && g.Corrected != nil {
 			o = origin{locate.Absolute(found[i].Path), len(found[i].Inside) > 0}
 		}

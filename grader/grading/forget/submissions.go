@@ -130,7 +130,7 @@ func (f *eraser) addSubmissions(course *runner.Course, reports []*storedReport) 
 				return nil
 			})
 		} else {
-			f.noteIfMissing(record.OwnHandIn(r.dir, r.grade))
+			f.noteIfMissing(record.OwnSubmission(r.dir, r.grade))
 		}
 	}
 }

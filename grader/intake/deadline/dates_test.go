@@ -28,26 +28,26 @@ func TestExtensions(t *testing.T) {
 			"1002,2d,\n"+
 			"CLEO,2026-12-01T00:00:00Z,2026-11-30T12:00:00Z\n"+
 			"nobody,10d,\n")}
-	handIns := []intake.Source{
+	sources := []intake.Source{
 		{Keys: []string{"ada"}},
 		{Keys: []string{"ben"}, People: []people.Person{{Number: "1002"}}},
 		{Keys: []string{"cleo"}},
 		{Keys: []string{"dan"}},
 	}
-	unknown, uncertain, err := date(dates, handIns)
+	unknown, uncertain, err := date(dates, sources)
 	require.NoError(t, err)
 	require.Empty(t, uncertain)
-	require.Equal(t, deadline.Add(48*time.Hour), handIns[0].Deadline.UTC())
-	require.Equal(t, deadline.Add(48*time.Hour), handIns[1].Deadline.UTC())
-	require.Equal(t, time.Date(2026, 12, 1, 0, 0, 0, 0, time.UTC), handIns[2].Deadline.UTC())
-	require.Equal(t, time.Date(2026, 11, 30, 12, 0, 0, 0, time.UTC), handIns[2].At.UTC())
-	require.Equal(t, deadline, handIns[3].Deadline.UTC())
+	require.Equal(t, deadline.Add(48*time.Hour), sources[0].Deadline.UTC())
+	require.Equal(t, deadline.Add(48*time.Hour), sources[1].Deadline.UTC())
+	require.Equal(t, time.Date(2026, 12, 1, 0, 0, 0, 0, time.UTC), sources[2].Deadline.UTC())
+	require.Equal(t, time.Date(2026, 11, 30, 12, 0, 0, 0, time.UTC), sources[2].At.UTC())
+	require.Equal(t, deadline, sources[3].Deadline.UTC())
 	require.Len(t, unknown, 1)
 	require.Contains(t, unknown[0], "line 5: nobody")
-	require.False(t, dates.AllOver(handIns[1:], deadline.Add(36*time.Hour)),
+	require.False(t, dates.AllOver(sources[1:], deadline.Add(36*time.Hour)),
 		"a student without a submission has more time")
-	require.False(t, dates.AllOver(handIns, deadline.Add(239*time.Hour)))
-	require.True(t, dates.AllOver(handIns, deadline.Add(241*time.Hour)))
+	require.False(t, dates.AllOver(sources, deadline.Add(239*time.Hour)))
+	require.True(t, dates.AllOver(sources, deadline.Add(241*time.Hour)))
 	require.False(t, new(Dates).AllOver([]intake.Source{{}}, deadline), "there is no deadline")
 }
 
@@ -57,13 +57,13 @@ func TestExtensionOfOneOfTwo(t *testing.T) {
 	wei := func(number string) intake.Source {
 		return intake.Source{Student: "Wei Li", People: []people.Person{{Name: "Wei Li", Number: number}}}
 	}
-	handIns := []intake.Source{wei("17"), wei("18")}
-	_, uncertain, err := date(dates, handIns)
+	sources := []intake.Source{wei("17"), wei("18")}
+	_, uncertain, err := date(dates, sources)
 	require.NoError(t, err)
 	require.Len(t, uncertain, 1)
 	require.Contains(t, uncertain[0], "Wei Li (17); Wei Li (18)")
-	require.Equal(t, 20, handIns[0].Deadline.UTC().Day())
-	require.Equal(t, 22, handIns[1].Deadline.UTC().Day())
+	require.Equal(t, 20, sources[0].Deadline.UTC().Day())
+	require.Equal(t, 22, sources[1].Deadline.UTC().Day())
 }
 
 // Without -deadline, the due dates of an export count, and extensions are added to them. For a pair,
@@ -75,14 +75,14 @@ func TestDueDatesOfAnExport(t *testing.T) {
 		Zone:       "America/New_York",
 		Extensions: extensions(t, "name,deadline\nAda,1 day\nBob,2 days\nCy,1 day\n"),
 	}
-	handIns := []intake.Source{{Due: due, People: pair}, {Due: due}, {People: []people.Person{{Name: "Cy"}}}}
-	_, uncertain, err := date(dates, handIns)
+	sources := []intake.Source{{Due: due, People: pair}, {Due: due}, {People: []people.Person{{Name: "Cy"}}}}
+	_, uncertain, err := date(dates, sources)
 	require.NoError(t, err)
-	require.Equal(t, "2026-11-22 18:59 EST", handIns[0].Deadline.Format("2006-01-02 15:04 MST"))
-	require.True(t, handIns[1].Deadline.Equal(due))
+	require.Equal(t, "2026-11-22 18:59 EST", sources[0].Deadline.Format("2006-01-02 15:04 MST"))
+	require.True(t, sources[1].Deadline.Equal(due))
 	require.Len(t, uncertain, 1)
 	require.Contains(t, uncertain[0], "Cy has an extension of 1 day")
-	require.True(t, handIns[2].Deadline.IsZero())
+	require.True(t, sources[2].Deadline.IsZero())
 }
 
 // For a pair, the last time of submission in the list counts, in any order.
@@ -92,13 +92,13 @@ func TestTimesOfAPair(t *testing.T) {
 		"Bob,2026-11-20T12:00\nAda,2026-11-20T10:00\n",
 	} {
 		dates := &Dates{Zone: "UTC", Extensions: extensions(t, "name,handed in\n"+times)}
-		handIns := []intake.Source{{
+		sources := []intake.Source{{
 			At:     time.Date(2026, 11, 21, 0, 0, 0, 0, time.UTC),
 			People: []people.Person{{Name: "Ada"}, {Name: "Bob"}},
 		}}
-		_, _, err := date(dates, handIns)
+		_, _, err := date(dates, sources)
 		require.NoError(t, err)
-		require.Equal(t, time.Date(2026, 11, 20, 12, 0, 0, 0, time.UTC), handIns[0].At.Truncate(time.Minute))
+		require.Equal(t, time.Date(2026, 11, 20, 12, 0, 0, 0, time.UTC), sources[0].At.Truncate(time.Minute))
 	}
 }
 
@@ -119,8 +119,8 @@ func TestExtensionsBeforeTheDeadline(t *testing.T) {
 				continue
 			}
 			dates.Extensions = extensions(t, "student,deadline\n"+text+"\n")
-			handIns := []intake.Source{{Keys: []string{"ada"}, Due: due}}
-			_, _, err := date(dates, handIns)
+			sources := []intake.Source{{Keys: []string{"ada"}, Due: due}}
+			_, _, err := date(dates, sources)
 			if want == "" {
 				require.NoError(t, err, text)
 			} else {
@@ -134,7 +134,7 @@ func TestExtensionsBeforeTheDeadline(t *testing.T) {
 func TestExtensionOfAStudentInTwoSubmissions(t *testing.T) {
 	ada := people.Person{Name: "Ada", Email: "ada@example.org"}
 	grace := people.Person{Name: "Grace", Email: "grace@example.org"}
-	handIns := []intake.Source{
+	sources := []intake.Source{
 		{People: []people.Person{ada, grace}},
 		{People: []people.Person{grace}},
 		{People: []people.Person{{Name: "Cy"}}},
@@ -145,11 +145,11 @@ func TestExtensionOfAStudentInTwoSubmissions(t *testing.T) {
 			Deadline:   "2026-11-30T23:59",
 			Extensions: extensions(t, "student,deadline\n"+student+",1 day\n"),
 		}
-		_, uncertain, err := date(dates, handIns)
+		_, uncertain, err := date(dates, sources)
 		require.NoError(t, err)
 		require.Empty(t, uncertain)
 		for i, day := range []int{1, 1, 30} {
-			require.Equal(t, day, handIns[i].Deadline.Day())
+			require.Equal(t, day, sources[i].Deadline.Day())
 		}
 	}
 }
@@ -178,8 +178,8 @@ func TestDatesThatCannotBeRead(t *testing.T) {
 }
 
 // date applies the dates to a class without a roster, and returns the messages about the list's rows.
-func date(dates *Dates, handIns []intake.Source) (unknown, uncertain []string, err error) {
-	d, err := dates.Apply(handIns, intake.Teams(handIns), "the roster")
+func date(dates *Dates, sources []intake.Source) (unknown, uncertain []string, err error) {
+	d, err := dates.Apply(sources, intake.Teams(sources), "the roster")
 	if err != nil {
 		return nil, nil, err
 	}

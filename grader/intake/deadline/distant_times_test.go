@@ -25,13 +25,13 @@ func TestEndlessExtensions(t *testing.T) {
 			{Due: "Friday, 31 December 9999, 11:59 PM"},
 			{Status: "Extension granted until: Friday, 31 December 9999, 11:59 PM"},
 		} {
-			handIns := []intake.Source{intake.At("ada")}
-			students := intake.Teams(handIns)
+			sources := []intake.Source{intake.At("ada")}
+			students := intake.Teams(sources)
 			students[0].Rows = []people.Row{row}
 			dates := Dates{Deadline: "2026-11-30", Zone: zone}
-			deadlines, err := dates.Apply(handIns, students, filepath.Join(t.TempDir(), "roster.csv"))
+			deadlines, err := dates.Apply(sources, students, filepath.Join(t.TempDir(), "roster.csv"))
 			require.NoError(t, err)
-			require.WithinDuration(t, calendar.Unlimited, handIns[0].Deadline, time.Minute, "%+v in %s", row, zone)
+			require.WithinDuration(t, calendar.Unlimited, sources[0].Deadline, time.Minute, "%+v in %s", row, zone)
 			_, err = json.Marshal(deadlines)
 			require.NoError(t, err)
 		}

@@ -130,13 +130,13 @@ func TestAFormsTimestampDoesNotReplaceAnotherTime(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			dates := &Dates{Deadline: "2025-10-10", Zone: "UTC", Extensions: extensions(t, tc.text), Reading: tc.reading}
-			handIns := []intake.Source{{At: tc.exported}}
-			d, err := dates.Apply(handIns, []people.Team{{Names: []string{"ada"}, Rows: []people.Row{tc.roster}}}, "")
+			sources := []intake.Source{{At: tc.exported}}
+			d, err := dates.Apply(sources, []people.Team{{Names: []string{"ada"}, Rows: []people.Row{tc.roster}}}, "")
 			require.NoError(t, err)
 			if tc.day == 0 {
-				assert.Zero(t, handIns[0].At)
+				assert.Zero(t, sources[0].At)
 			} else {
-				assert.Equal(t, tc.day, handIns[0].At.Day())
+				assert.Equal(t, tc.day, sources[0].At.Day())
 			}
 			assert.Equal(t, tc.isHeld, d.Unmatched != nil)
 			assert.LessOrEqual(t, len(d.Unmatched), 1)

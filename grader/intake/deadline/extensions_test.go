@@ -17,14 +17,14 @@ import (
 // is one that the staff must decide about, and "? 12" could be anyone's.
 func effectsOf(t *testing.T, text string) string {
 	dates := &Dates{Deadline: "2025-10-10 17:00", Zone: "UTC", Extensions: extensions(t, text)}
-	handIns := []intake.Source{
+	sources := []intake.Source{
 		{Student: "ada", People: []people.Person{{Name: "Ada Adler", Number: "2025001"}}},
 		{Student: "ben", People: []people.Person{{Name: "Ben Brook", Number: "2025002"}}},
 	}
-	d, err := dates.Apply(handIns, intake.Teams(handIns), "")
+	d, err := dates.Apply(sources, intake.Teams(sources), "")
 	require.NoError(t, err, text)
 	var effects []string
-	for _, h := range handIns {
+	for _, h := range sources {
 		if day := h.Deadline.Day(); day != 10 {
 			effects = append(effects, fmt.Sprint(h.Student, " ", day))
 		}
@@ -32,7 +32,7 @@ func effectsOf(t *testing.T, text string) string {
 	for _, u := range d.Unmatched {
 		effect := "?"
 		for _, i := range u.Doubt.Students {
-			effect = handIns[i].Student + effect
+			effect = sources[i].Student + effect
 		}
 		if u.Until.Equal(calendar.Unlimited) {
 			effect += " any"
@@ -123,11 +123,11 @@ func TestATimeWithoutSecondsMeetsADeadlineInItsMinute(t *testing.T) {
 	for at, days := range map[string]int{"10 23:59": 0, "10": 0, "11 00:00": 1, "11 23:59": 1} {
 		file := extensions(t, "student,handed in\nada,2025-10-"+at)
 		dates := &Dates{Deadline: "2025-10-10 23:59:59", Zone: "Asia/Kolkata", Extensions: file}
-		handIns := []intake.Source{{Student: "ada"}}
-		_, err := dates.Apply(handIns, intake.Teams(handIns), "")
+		sources := []intake.Source{{Student: "ada"}}
+		_, err := dates.Apply(sources, intake.Teams(sources), "")
 		require.NoError(t, err)
-		require.Equal(t, days, handIns[0].DaysLate(), at)
-		require.Zero(t, handIns[0].Deadline.Nanosecond(), "stored evidence refers to the exact deadline")
+		require.Equal(t, days, sources[0].DaysLate(), at)
+		require.Zero(t, sources[0].Deadline.Nanosecond(), "stored evidence refers to the exact deadline")
 	}
 }
 

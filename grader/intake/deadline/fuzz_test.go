@@ -27,17 +27,17 @@ func FuzzExtensions(f *testing.F) {
 			t.Skip("long files only slow the search down")
 		}
 		require.NoError(t, os.WriteFile(name, []byte(text), 0o644))
-		handIns := []intake.Source{intake.At("ada"), intake.At("ben")}
-		handIns[0].People = []people.Person{{Name: "Ada Adler", Email: "ada@example.org"}}
+		sources := []intake.Source{intake.At("ada"), intake.At("ben")}
+		sources[0].People = []people.Person{{Name: "Ada Adler", Email: "ada@example.org"}}
 		dates := Dates{Deadline: "2026-11-30T23:59", Zone: "America/New_York", Extensions: name}
-		deadlines, err := dates.Apply(handIns, intake.Teams(handIns), "the roster")
+		deadlines, err := dates.Apply(sources, intake.Teams(sources), "the roster")
 		if err != nil {
 			return
 		}
-		for _, h := range handIns {
+		for _, h := range sources {
 			require.GreaterOrEqual(t, h.DaysLate(), 0)
 		}
-		_, err = json.Marshal([]any{deadlines, handIns})
+		_, err = json.Marshal([]any{deadlines, sources})
 		require.NoError(t, err)
 	})
 }

@@ -18,11 +18,11 @@ func TestALargeClass(t *testing.T) {
 	require.NoError(t, err)
 	dir := t.TempDir()
 	require.NoError(t, FillClass(course, lab, dir, len(mutants)+2))
-	handIns, _, err := intake.Discover([]string{dir}, lab.Dirs())
+	sources, _, err := intake.Discover([]string{dir}, lab.Dirs())
 	require.NoError(t, err)
-	require.Len(t, handIns, len(mutants)+2)
+	require.Len(t, sources, len(mutants)+2)
 	seen := make(map[string]bool)
-	for _, h := range handIns {
+	for _, h := range sources {
 		sub, err := course.Read(h, lab)
 		require.NoError(t, err)
 		text := fmt.Sprint(sub.Files)

@@ -21,7 +21,7 @@ type Correction struct {
 	Copy    string    `json:"copy"`             // the folder with the whole submission, relative to the report
 	Files   []string  `json:"files"`            // the names of the corrected files
 	Added   []string  `json:"added,omitempty"`  // the Files that neither the submission nor the stubs had
-	Of      string    `json:"of,omitempty"`     // a hash of the student's own files, then of any unopened work; "" in old reports
+	Of      string    `json:"of,omitempty"`     // a hash of the student's own files, then of any unread work; "" in old reports
 	Commit  string    `json:"commit,omitempty"` // the commit with the student's own files, if there is one
 	Deduct  int       `json:"deduct"`           // the deduction, in points
 	Reason  string    `json:"reason"`
@@ -82,8 +82,8 @@ const CorrectedFolder = "_corrected"
 // of the student's own files.
 const BeforeFolder = "_before"
 
-// OwnHandIn returns the path of the student's own submission, even if corrected files were graded.
-func OwnHandIn(out string, g *marks.Grade) string {
+// OwnSubmission returns the path of the student's own submission, even if corrected files were graded.
+func OwnSubmission(out string, g *marks.Grade) string {
 	own := new(marks.Grade)
 	if g.Corrected == nil || readGrade(out, filepath.Join(out, BeforeFolder, g.Slug, GradeFile), own) != nil {
 		return g.HandIn

@@ -72,7 +72,7 @@ func (f *Final) isAbove(g *marks.Grade) bool {
 }
 
 // contents returns the value for [Final.Files]. A refused upload has no graded files, but a later one still differs.
-func (s Submission) contents() string { return cmp.Or(s.Files, s.Unopened.Upload) }
+func (s Submission) contents() string { return cmp.Or(s.Files, s.UnreadWork.Upload) }
 
 const wholeShare = 1000
 

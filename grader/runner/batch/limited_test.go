@@ -50,14 +50,14 @@ func TestCredit(t *testing.T) {
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			g := &Grading{Lab: lab, Plan: marks.Plan{Runs: tc.runs}}
-			card := g.credit(marks.Score(lab, marks.Submitted{}, g.Plan, nil, marks.Results{"TestX": tc.made}, nil))
-			test := card.Parts[0].Tests[0]
+			grade := g.credit(marks.Score(lab, marks.Submitted{}, g.Plan, nil, marks.Results{"TestX": tc.made}, nil))
+			test := grade.Parts[0].Tests[0]
 			require.Equal(t, tc.want, test.Verdict, test.Remark)
 			points := 0
 			if tc.want == marks.Pass {
 				points = 1
 			}
-			require.Equal(t, []int{points, points, points}, []int{test.Points, card.Parts[0].Points, card.Points})
+			require.Equal(t, []int{points, points, points}, []int{test.Points, grade.Parts[0].Points, grade.Points})
 		})
 	}
 }
@@ -116,24 +116,24 @@ time.Sleep(time.Millisecond)
 		Progress: format.Silent{},
 	}
 	// In another goroutine than the test's, require would end the grading's goroutine.
-	g.SoFar = func(card *marks.Grade) {
-		assert.Equal(t, marks.Skipped, card.Parts[1].Tests[0].Verdict)
-		if card.Points == 8 {
+	g.SoFar = func(grade *marks.Grade) {
+		assert.Equal(t, marks.Skipped, grade.Parts[1].Tests[0].Verdict)
+		if grade.Points == 8 {
 			assert.NoError(t, os.WriteFile(told, nil, 0o644))
 		}
 	}
 	// If recorded runs were not found again, they would be made for ever.
 	ctx, stop := context.WithTimeout(t.Context(), 3*time.Minute)
 	defer stop()
-	cards, err := g.Grade(ctx, []intake.Source{{Student: "ada", Path: dir}}, func(*marks.Grade) error { return nil })
+	grades, err := g.Grade(ctx, []intake.Source{{Student: "ada", Path: dir}}, func(*marks.Grade) error { return nil })
 	require.NoError(t, err)
 	require.NoError(t, ctx.Err(), "the grading did not end")
-	require.Equal(t, 10, cards[0].Points)
+	require.Equal(t, 10, grades[0].Points)
 }
 
 // The runs on the student's own files may use the whole time, unless the result on the reference
 // may count.
-func TestTimeOfTheGrounds(t *testing.T) {
+func TestTimeOfTheBases(t *testing.T) {
 	ctx, stop := context.WithTimeout(t.Context(), time.Hour)
 	defer stop()
 	end, _ := ctx.Deadline()

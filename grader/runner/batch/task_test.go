@@ -194,12 +194,12 @@ func TestKeys(t *testing.T) {
 	require.Equal(t, suite, suiteKey(course, "i", &dear, marks.Own, sub))
 
 	test := marks.Test{Name: "TestX", Points: 1}
-	shot := marks.RunConfig{Seed: 7, Processors: 1}
-	key := runKey(suite, test, shot)
-	require.Equal(t, key, runKey(suite, marks.Test{Name: "TestX", Points: 5}, shot))
+	config := marks.RunConfig{Seed: 7, Processors: 1}
+	key := runKey(suite, test, config)
+	require.Equal(t, key, runKey(suite, marks.Test{Name: "TestX", Points: 5}, config))
 	require.NotEqual(t, key, runKey(suite, test, marks.RunConfig{Seed: 8, Processors: 1}))
 	require.NotEqual(t, key, runKey(suite, test, marks.RunConfig{Seed: 7, Processors: 1, Race: true}))
-	require.NotEqual(t, key, runKey(suite, marks.Test{Name: "TestY", Points: 1}, shot))
+	require.NotEqual(t, key, runKey(suite, marks.Test{Name: "TestY", Points: 1}, config))
 }
 
 // A comment of the grader's code cannot change the outcome of a run.

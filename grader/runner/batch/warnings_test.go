@@ -83,9 +83,9 @@ func TestAWithdrawnImportIsRejected(t *testing.T) {
 	g.Lab.Imports = nil
 	for range 2 {
 		_, err := g.vet(t.Context(), submissionAt("nap.go", text), g.Lab)
-		var trouble *marks.Rejection
-		require.ErrorAs(t, err, &trouble)
-		require.Equal(t, marks.CauseLint, trouble.Cause)
+		var rejection *marks.Rejection
+		require.ErrorAs(t, err, &rejection)
+		require.Equal(t, marks.CauseLint, rejection.Cause)
 	}
 }
 
