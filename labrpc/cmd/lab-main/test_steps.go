@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"time"
 
@@ -188,13 +189,20 @@ func (t *testCommand) timeFor(usual time.Duration) time.Duration {
 	return usual
 }
 
+// timeForSearch returns how long the search runs on all processors. It gives up to a quarter of its time to the
+// generated tests, so that their seeds hardly slow down the command.
+func (t *testCommand) timeForSearch(processors int) time.Duration {
+	usual := t.timeFor(searchTime)
+	return usual - min(t.generated/time.Duration(processors), usual/4)
+}
+
 // search searches in random schedules.
 func (t *testCommand) search(ctx context.Context) error {
 	tests := t.searched()
 	if len(tests) == 0 {
 		return nil
 	}
-	tried, err := t.session.search(ctx, t.lab, t.bin, tests, nil, t.timeFor(searchTime))
+	tried, err := t.session.search(ctx, t.lab, t.bin, tests, nil, t.timeForSearch(runtime.GOMAXPROCS(0)))
 	switch {
 	case errors.Is(err, errFailed):
 		t.summary.passedRuns = "without random schedules"

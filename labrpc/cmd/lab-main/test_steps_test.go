@@ -3,8 +3,12 @@ package main
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/tool/testrun"
 )
 
 func TestSearchOmitsFurtherCheckpoints(t *testing.T) {
@@ -25,4 +29,22 @@ func TestPassingSuggestsThePartsSoFar(t *testing.T) {
 	c.printNext()
 	require.Contains(t, out.String(), "part 6E.")
 	require.Contains(t, out.String(), " test lab6-vote -part 6A,6D\n")
+}
+
+func TestPassingSaysIfSeedsWereLeftOut(t *testing.T) {
+	var out strings.Builder
+	c := testCommand{session: session{out: &out}, lab: lab{root: t.TempDir(), name: "lab6-vote"}}
+	results := []simtest.Result{{Seed: 1, Passed: true}, {Seed: 2, Passed: true}}
+	c.summary.cutShort = []series{{test: "TestFurtherGenerated6A", seeds: 2, record: &testrun.Record{Results: results}}}
+	c.printNext()
+	require.Regexp(t, `(?s)TestFurtherGenerated6A\D+2\D+20\D.* stress lab6-vote`, out.String())
+}
+
+func TestSearchGivesSomeTimeToGeneratedTests(t *testing.T) {
+	c := testCommand{lab: lab{name: "lab4-raft"}}
+	require.Equal(t, searchTime, c.timeForSearch(2))
+	c.generated = 2 * time.Second
+	require.Equal(t, searchTime-250*time.Millisecond, c.timeForSearch(8))
+	c.generated = generatedTime
+	require.Equal(t, searchTime*3/4, c.timeForSearch(2))
 }
