@@ -53,6 +53,9 @@ type Row struct {
 	Notes   []string   // why points are not known, or are 0
 	Apart   bool       // the student is not on the roster
 
+	// AwaitsZero is true if the student certainly has no submission in a report, which only MissingIsZero counts as 0.
+	AwaitsZero bool
+
 	standings map[string]review.Standing // by the folder of the report
 
 	listed, onRoster, submitted bool // in any of the standings
@@ -155,6 +158,7 @@ func (row *Row) scoreIn(lab *Lab, rows []*Row, o Options) score {
 				note("no submission, which counts as 0")
 			default:
 				note("no submission")
+				row.AwaitsZero = !row.Apart
 				total.known = false
 			}
 		}
