@@ -37,7 +37,13 @@ func gradeFor(lab *marks.Lab, student, path string, failed ...string) *marks.Gra
 
 // reportIn returns an empty report on a lab.
 func reportIn(out string, lab *marks.Lab) *report.Report {
-	return report.New(report.Report{Review: review.Review{Out: out, Lab: lab, Disclosure: &record.Disclosure{Lab: lab}, When: time.Date(2026, 1, 2, 3, 4, 0, 0, time.UTC)}, Plan: marks.Plan{Runs: 1}})
+	return report.New(report.Report{
+		Review: review.Review{
+			Out: out, Lab: lab, Disclosure: &record.Disclosure{Lab: lab},
+			When: time.Date(2026, 1, 2, 3, 4, 0, 0, time.UTC),
+		},
+		Plan: marks.Plan{Runs: 1},
+	})
 }
 
 // reportOn writes a report on results, and returns its folder.

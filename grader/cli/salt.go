@@ -83,7 +83,8 @@ func keepReportsSalt(c *grading.Class, state *grading.State, unreadable error) e
 	}
 	isRequested := c.SaltTyped || os.Getenv(settings.SaltVariable) != ""
 	if isRequested || !hasSecretSalt {
-		fmt.Println(warning.OtherSalt.Textf("%s was graded with a different salt. All tests will run with new seeds, so points may change", c.Out))
+		fmt.Println(warning.OtherSalt.Textf(
+			"%s was graded with a different salt. All tests will run with new seeds, so points may change", c.Out))
 		return nil
 	}
 	c.Salt = state.Salt
@@ -95,8 +96,9 @@ func keepReportsSalt(c *grading.Class, state *grading.State, unreadable error) e
 // warnAboutDefaultSalt prints a warning if the staff have asked for the public salt, or an older report has it.
 func warnAboutDefaultSalt(salt string) {
 	if salt == settings.DefaultSalt || salt == "" {
-		fmt.Fprintln(os.Stderr, warning.DefaultSalt.Textf("you are using the default salt, so students can compute the seeds for the hidden "+
-			"tests. Create a secret salt with %s init, or set %s", format.Grader(), settings.SaltVariable))
+		fmt.Fprintln(os.Stderr, warning.DefaultSalt.Textf(
+			"you are using the default salt, so students can compute the seeds for the hidden "+
+				"tests. Create a secret salt with %s init, or set %s", format.Grader(), settings.SaltVariable))
 	}
 }
 

@@ -56,8 +56,8 @@ func (w *workerCommand) Run(ctx context.Context, program *Program, scratch scrat
 		Slots:    runner.NewSlots(program.jobs(w.Jobs)),
 		Recorded: func(string) { made.Add(1) },
 	}
-	fmt.Printf("worker %s: %d processes in parallel; %s; version %.12s; database %s\n",
-		runner.Name, runner.Jobs, sandbox.InWords(box), batch.Version(), store.Public(w.DB))
+	fmt.Printf("worker %s: %s at a time; %s; version %.12s; database %s\n",
+		runner.Name, format.Counted(runner.Jobs, "test"), sandbox.InWords(box), batch.Version(), store.Public(w.DB))
 	begin := time.Now()
 	inner, stop := context.WithCancelCause(ctx)
 	defer stop(nil)

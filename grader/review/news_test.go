@@ -18,7 +18,10 @@ func newsAfter(t *testing.T, gradings string) string {
 	lab, out := markstest.Toy(), t.TempDir()
 	var r *report.Report
 	for grading := range strings.FieldsSeq(gradings) {
-		r = report.New(report.Report{Review: review.Review{Out: out, Lab: lab, Stopped: strings.Contains(grading, "?")}, Plan: marks.Plan{Runs: 1}})
+		r = report.New(report.Report{
+			Review: review.Review{Out: out, Lab: lab, Stopped: strings.Contains(grading, "?")},
+			Plan:   marks.Plan{Runs: 1},
+		})
 		var grades []*marks.Grade
 		for i, letter := range grading {
 			var o marks.Outcome

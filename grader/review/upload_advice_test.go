@@ -133,7 +133,9 @@ func TestMoodleWithoutAWorksheet(t *testing.T) {
 	export := intaketest.Zip(t, filepath.Join(t.TempDir(), "export.zip"),
 		intaketest.File("Ada Lovelace_81_assignsubmission_file/counter.go"))
 	passed := map[string][]string{"Ada Lovelace": {"TestCounts0A", "TestTwice0A"}}
-	r := report.New(report.Report{Review: review.Review{Out: t.TempDir(), Lab: importedLab(), Roster: readRoster(t, "Name,SID\nAda Lovelace,1001\n")}})
+	r := report.New(report.Report{Review: review.Review{
+		Out: t.TempDir(), Lab: importedLab(), Roster: readRoster(t, "Name,SID\nAda Lovelace,1001\n"),
+	}})
 	grades := graded(t, r, export, passed)
 	require.Equal(t, map[int]float64{81: 60}, reporttest.MoodleTakes(t, readFile(t, r.Out, "moodle.csv")))
 	require.Contains(t, r.Imports(grades)[0], "must be 60")
@@ -163,7 +165,9 @@ func TestCanvasImportsAllGrades(t *testing.T) {
 "Dash, Dan",504,s4,dan,DS,team_7
 "Eck, Eve",505,s5,eve,DS,
 `
-	r := report.New(report.Report{Review: review.Review{Out: t.TempDir(), Lab: importedLab(), Roster: readRoster(t, roster), Complete: true}})
+	r := report.New(report.Report{Review: review.Review{
+		Out: t.TempDir(), Lab: importedLab(), Roster: readRoster(t, roster), Complete: true,
+	}})
 	grades := graded(t, r, export, map[string][]string{
 		"lovelaceada": {"TestCounts0A", "TestTwice0A", "TestGreets0B"},
 		"latebit":     {"TestCounts0A"},

@@ -49,8 +49,8 @@ func File(path string) (*os.File, error) { return open(path, os.O_RDWR|os.O_CREA
 // Folder locks a folder, and waits until that is possible or ctx is done. Unless whileBusy is nil, Folder calls it
 // before each pause, and gives up if it returns an error. On a file system without locks, Folder has no effect.
 //
-// It takes two locks. NFS shares only the lock on a file between machines, and older graders know only the lock on the
-// folder itself.
+// It takes two locks. NFS shares only the lock on a file between machines. The lock on the folder itself also holds if
+// a reader can't open that file, and while [Lock.RemoveFolder] deletes it.
 func Folder(ctx context.Context, dir string, access Access, whileBusy func() error) (*Lock, error) {
 	l, err := OnThisMachine(ctx, dir, whileBusy)
 	if err != nil {
