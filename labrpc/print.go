@@ -95,6 +95,9 @@ func (n *Network) Owner(objects []uintptr) NodeID {
 // Print writes the output of a node's goroutine to w, and records it in the trace like [Env.Logf]. Each line begins
 // with the virtual time and the name of the node. An incomplete line appears when the goroutine prints its end.
 func (n *Network) Print(w *os.File, node NodeID, goroutine int64, text string) {
+	if isUnobserved.Load() {
+		return
+	}
 	lines, recorded := n.printed.complete(goroutine, text)
 	if lines == "" {
 		return

@@ -1,46 +1,64 @@
 package simtest
 
 import (
+	"cmp"
+	"slices"
+
+	"distlabs/labrpc"
 	"distlabs/labrpc/explore"
 	"distlabs/labrpc/trace"
 )
 
-// An Observer tracks the states of the nodes in one run. It receives all events in order, and its errors are ignored.
+// An Observer tracks what the events of one run show about the nodes, such as the contents of their disks. It receives
+// all events in order, and its errors are ignored. A state without a source is labelled as inferred, or as claimed if the
+// test plays the node.
+//
+// If it has a method LastStates, that replaces States at the violation and after the last event; see [World.IsLastLook].
 type Observer interface {
 	trace.Checker
 	States() [][]explore.State // returns the current states, by node
 }
 
-// statesIn returns the states that an observer sees in the events of a run, for [trace.HTMLOptions]. There are none if
-// observer is nil, or if the beginning of the run is missing.
-func statesIn(events []trace.Event, observer func() Observer) (changes []trace.Event) {
-	if observer == nil || len(events) == 0 || events[0].ID != 1 {
+// observedStates returns the changes that the run's observer sees in its events. There are none if there is no
+// observer, or if the beginning of the run is missing.
+func (r *run) observedStates(events []trace.Event) (changes []trace.Event) {
+	if r.opt.Observer == nil || len(events) == 0 || events[0].ID != 1 {
 		return nil
 	}
-	o := observer()
-	var before [][]explore.State
+	o := r.opt.Observer()
+	lastStates := o.States
+	if whole, ok := o.(interface{ LastStates() [][]explore.State }); ok {
+		lastStates = whole.LastStates
+	}
+	before := make(map[int][]explore.State)
 	for i := range events {
 		e := &events[i]
 		_ = o.Observe(e)
-		if i+1 < len(events) && events[i+1].At == e.At && !events[i+1].Step() {
-			continue
+		var now [][]explore.State
+		switch {
+		case e.Kind == trace.Violation || i+1 == len(events):
+			now = lastStates()
+		case events[i+1].At > e.At || events[i+1].Step():
+			now = o.States()
 		}
-		now := o.States()
 		for node, states := range now {
-			for n, state := range states {
-				if before == nil || n >= len(before[node]) || before[node][n] != state {
-					changes = append(changes, trace.Event{
-						At:    e.At,
-						Kind:  trace.State,
-						Node:  node,
-						Cause: e.ID,
-						Key:   state.Key,
-						Value: state.Value,
-					})
-				}
-			}
+			states = r.labelled(states, node)
+			changes = append(changes, explore.Changes(before[node], states, node, e.ID)...)
+			before[node] = states
 		}
-		before = now
 	}
 	return changes
+}
+
+// labelled returns a copy of an observer's states in which each state has a source.
+func (r *run) labelled(states []explore.State, node int) []explore.State {
+	source := explore.Inferred
+	if slices.Contains(r.opt.Played, labrpc.NodeID(node)) {
+		source = explore.Claimed
+	}
+	states = slices.Clone(states)
+	for i := range states {
+		states[i].Source = cmp.Or(states[i].Source, source)
+	}
+	return states
 }

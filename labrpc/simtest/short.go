@@ -126,16 +126,15 @@ func (r *run) diagram(w *os.File) error {
 		evidence = r.failure.Evidence
 	}
 	t := r.log.Trace()
-	states := statesIn(t.Events, r.opt.Observer)
-	steps := 0
-	variables := r.fieldsAt(each(byEvent))
+	options := r.pictureOptions(t.Events, func(id int64) int64 { return id })
+	options.Fields = r.fieldsAt(each(byEvent))
 	if r.schedule != nil {
-		variables = r.fieldsInShortTrace(evidence)
-		t, evidence, states = r.shortTrace(evidence, states)
-		steps = len(r.steps())
+		options.Fields = r.fieldsInShortTrace(evidence)
+		t, evidence, options.States = r.shortTrace(evidence, options.States)
+		options.Steps = len(r.steps())
 	}
 	if r.failure == nil {
-		return trace.WriteHTML(w, t, trace.HTMLOptions{States: states, Fields: variables, Steps: steps})
+		return trace.WriteHTML(w, t, options)
 	}
 	v := trace.Event{
 		ID:    int64(len(t.Events)) + 1,
@@ -150,6 +149,7 @@ func (r *run) diagram(w *os.File) error {
 		v.Cause = evidence[len(evidence)-1]
 	}
 	t.Events = append(t.Events, v)
-	options := trace.HTMLOptions{Violation: &v, Evidence: evidence, States: states, Fields: variables, Steps: steps}
+	options.Violation = &v
+	options.Evidence = evidence
 	return trace.WriteHTML(w, t, options)
 }

@@ -5,6 +5,8 @@ import (
 	"errors"
 	"fmt"
 	"regexp"
+
+	"distlabs/labrpc/trace"
 )
 
 // A Node is a node in the last picture of a diagram.
@@ -29,7 +31,7 @@ func LastPicture(diagram []byte) ([]Node, error) {
 	var page struct {
 		Nodes, Words []string
 		Violation    int
-		States       [][]int
+		States       [][5]int
 		Lanes        []struct {
 			Node int
 			Down bool
@@ -67,7 +69,6 @@ func LastPicture(diagram []byte) ([]Node, error) {
 	}
 	for _, s := range page.States {
 		if s[0] <= last && s[1] < len(nodes) {
-			s = append(s, 0) // most states have no source
 			nodes[s[1]].set(page.Words[s[2]], page.Words[s[3]], page.Words[s[4]])
 		}
 	}
@@ -77,9 +78,9 @@ func LastPicture(diagram []byte) ([]Node, error) {
 func (n *Node) set(key, value, source string) {
 	delete(n.Sources, key)
 	switch {
-	case key == "played by":
+	case key == trace.PlayedKey:
 		n.Played = true
-	case key == "not read":
+	case key == trace.NotReadKey:
 		n.NotRead = value
 	case value == "":
 		delete(n.States, key)
