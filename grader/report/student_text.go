@@ -282,6 +282,9 @@ func findings(part marks.PartScore, t marks.TestScore) (lines []string) {
 	if t.ByHand != nil {
 		add("%s", staffDecision(part, t))
 	}
+	for _, line := range t.Measured {
+		add("%s", format.Plain(line))
+	}
 	for _, e := range t.Evidence {
 		if e.Text == "" {
 			add("%s", format.Plain(e.Rule))
