@@ -151,7 +151,7 @@ func printPolicies(lab *marks.Lab) {
 		fmt.Println("  data races: a test with a race earns nothing")
 	}
 	switch earlier := strings.Join(lab.On, " and "); {
-	case earlier == "":
+	case !lab.RunsOnOthers():
 	case lab.Counts == marks.Reference:
 		fmt.Printf("  graded on: the reference %s\n", earlier)
 	case lab.Counts == marks.Better:

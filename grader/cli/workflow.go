@@ -102,7 +102,7 @@ func writeWorkflow(w io.Writer, c *runner.Course, lab *marks.Lab, parts []string
 
 // warnAboutReference warns if a public autograder can't follow the lab's graded_on setting.
 func warnAboutReference(lab *marks.Lab) {
-	if lab.Counts == marks.Reference || lab.Counts == marks.Better {
+	if lab.RunsOnOthers() && (lab.Counts == marks.Reference || lab.Counts == marks.Better) {
 		fmt.Fprintln(os.Stderr, warning.AutograderBase.Textf(
 			"these tests always run on the student's own %s, despite graded_on: %s, "+
 				"because including our solution would publish it", strings.Join(lab.On, " and "), lab.Counts))

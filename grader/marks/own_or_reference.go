@@ -23,16 +23,28 @@ func (g Base) Says() string {
 	return "The first score counts. The second is omitted if the first is a full score, not counting bonus points."
 }
 
+// RunsOnOthers reports whether any of the lab's parts uses the labs that it builds on.
+func (l *Lab) RunsOnOthers() bool { return len(l.On) > 0 && len(l.WithoutStandalone().Parts) > 0 }
+
+// WithoutStandalone returns a copy of the lab without its standalone parts.
+func (l *Lab) WithoutStandalone() *Lab {
+	rest := *l
+	rest.Parts = slices.DeleteFunc(slices.Clone(l.Parts), func(p Part) bool { return p.Standalone })
+	return &rest
+}
+
 // NeedsReference reports whether a submission must also run on the reference Raft, given its result on the student's
-// own Raft. If g is Own, missing bonus points do not require a second run, because most students skip the bonus parts.
-func (g Base) NeedsReference(own *Grade) bool {
-	switch {
-	case g == Reference:
+// own Raft. If that result counts, missing bonus points do not require a second run, because most students skip the
+// bonus parts. Neither do the points of a standalone part, unless the submission couldn't be run.
+func (l *Lab) NeedsReference(own *Grade) bool {
+	if l.Counts == Reference {
 		return true
-	case g == Better || own.Max == 0: // only bonus parts were graded
-		return !own.Full()
 	}
-	return !own.Complete()
+	bonusCounts := l.Counts == Better || own.Max == 0 // Max is 0 if only bonus parts were graded
+	return slices.ContainsFunc(own.Parts, func(score PartScore) bool {
+		isStandalone := slices.ContainsFunc(l.Parts, func(p Part) bool { return p.Name == score.Name && p.Standalone })
+		return score.Points < score.Max && (bonusCounts || !score.Bonus) && (!isStandalone || own.Rejection != nil)
+	})
 }
 
 // Together returns the result that counts, and stores the other result in its field Other. If the same [Rejection]

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"distlabs/grader/marks/settings"
+	"distlabs/grader/report/handout"
 )
 
 // selectLabs sets the release's labs, tested parts and solutions. It adds what the options request to what students
@@ -30,7 +31,9 @@ func (r *Release) selectLabs(o Options, had Tree) error {
 	var kept []string
 	for _, lab := range slices.Backward(c.Labs) { // a later lab may bring in an earlier one without points
 		kept = append(kept, publicParts(had, lab)...)
-		if len(had.Below(lab.Dir)) > 0 && !slices.Contains(labNames(c.labs(named, nil, nil)), lab.Dir) {
+		// Without its handout and tests, the lab's folder was there only because another lab imports it.
+		hasLab := had[handout.Entrance(lab.Dir)] != nil || publicParts(had, lab) != nil
+		if hasLab && !slices.Contains(labNames(c.labs(named, nil, nil)), lab.Dir) {
 			named = append(named, lab.Dir)
 		}
 	}

@@ -135,3 +135,21 @@ func TestALatePercentageStaysAPercentage(t *testing.T) {
 	require.Regexp(t, `10% of the points due at that deadline, up to 50%.* 7 days`, rule)
 	require.NotContains(t, rule, "8")
 }
+
+func TestAStandalonePartBringsOnlyTheCodeOfEarlierLabs(t *testing.T) {
+	c := toyWith(t, "labs: {lab2-shop: {}}")
+	c.Labs[1].Parts[0].On = nil
+	c.Labs[1].Parts[0].Standalone = true
+	first := released(t, c, Options{})
+	second, err := c.releaseAfter(first.Files, Options{})
+	require.NoError(t, err)
+	for _, r := range []*Release{first, second} {
+		require.Equal(t, []string{"lab2-shop"}, labNames(r.Labs()))
+		require.NoError(t, r.Check())
+		require.NotContains(t, r.Files, "handouts/lab1-toy.md")
+		require.NotEmpty(t, r.Files.directly("lab1-toy"))
+		for _, name := range r.Files.directly("lab1-toy") {
+			require.True(t, isSource(name), name)
+		}
+	}
+}

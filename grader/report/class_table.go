@@ -137,7 +137,7 @@ func newStudentTable(v *classView) *studentTable {
 
 func columnsOf(lab *marks.Lab) []column {
 	columns := []column{{Name: "name", Heading: "Student"}, {Name: "points", Heading: "Points", Number: true}}
-	if len(lab.On) > 0 {
+	if lab.RunsOnOthers() {
 		columns = append(columns,
 			column{Name: "own", Heading: "Own", Number: true},
 			column{Name: "reference", Heading: "Reference", Number: true})
@@ -191,7 +191,7 @@ func (t *studentTable) rowOf(lab *marks.Lab, g *marks.Grade) *studentRow {
 		Grade:    g,
 		Findings: findingsOf(g),
 	}
-	if len(lab.On) > 0 {
+	if lab.RunsOnOthers() {
 		row.addCell(numberOn(g, marks.Own), marks.Pass)
 		row.addCell(numberOn(g, marks.Reference), marks.Pass)
 	}

@@ -99,6 +99,11 @@ func (c *Course) read(from intake.Source, lab *marks.Lab) (*intake.Submission, e
 		if other != "" {
 			mixUps = append(mixUps, fmt.Sprintf("The submitted files belong to %s.", other))
 		}
+		isNeeded := owner.Dir == lab.Dir || lab.RunsOnOthers()
+		if len(files) == 0 && !isNeeded {
+			addStubs(sub, lab, owner, stubs)
+			continue
+		}
 		if len(files) == 0 || other != "" {
 			missing = append(missing, owner.Dir)
 			if other == "" {
@@ -116,6 +121,9 @@ func (c *Course) read(from intake.Source, lab *marks.Lab) (*intake.Submission, e
 				}
 				sub.Warnings = append(sub.Warnings, warnings...)
 			}
+		}
+		if !isNeeded {
+			continue
 		}
 		var unwritten map[string][]byte
 		if owner.Dir == lab.Dir {

@@ -23,7 +23,6 @@ func WithPrerequisites(table, graded []marks.Lab, dirs []string, kept ...string)
 		if !slices.Contains(neededLabs, row.Dir) {
 			continue
 		}
-		neededLabs = append(neededLabs, row.On...)
 		lab := row
 		lab.Parts = nil
 		if found, err := marks.FindLab(graded, row.Dir); err == nil {
@@ -34,6 +33,9 @@ func WithPrerequisites(table, graded []marks.Lab, dirs []string, kept ...string)
 			for _, part := range row.Parts {
 				lab.Parts = append(lab.Parts, withoutPoints(part))
 			}
+		}
+		if lab.RunsOnOthers() {
+			neededLabs = append(neededLabs, row.On...)
 		}
 		labs = append(labs, lab)
 	}
@@ -81,7 +83,7 @@ func prerequisites(part marks.Part) []string {
 }
 
 func withoutPoints(part marks.Part) marks.Part {
-	return marks.Part{Name: part.Name, Title: part.Title, On: part.On}
+	return marks.Part{Name: part.Name, Title: part.Title, On: part.On, Standalone: part.Standalone}
 }
 
 // Gaps returns a sentence for each part of a lab that builds on a part which is not graded or not required. graded

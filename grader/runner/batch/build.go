@@ -18,13 +18,15 @@ import (
 // A prepared submission has been vetted and built.
 type prepared struct {
 	on       marks.Base // the student's own Raft, or the reference
+	own      *prepared  // on the reference: the same submission on the student's own Raft
 	sub      *intake.Submission
 	missing  []string // the stubs for which no file was submitted
 	warnings []string
 	task     *Task
-	finished *Standing // with the complete outcomes; nil unless all runs were already stored
-	version  string    // the version of Go; "" if nothing was compiled
-	err      error     // why it cannot be run; a *marks.Rejection is the student's mistake
+	results  marks.Results // set once the runs have ended
+	finished *Standing     // with the complete outcomes; nil unless all runs were already stored
+	version  string        // the version of Go; "" if nothing was compiled
+	err      error         // why it cannot be run; a *marks.Rejection is the student's mistake
 }
 
 // standing returns the progress of the submission's task.
@@ -35,19 +37,24 @@ func (p *prepared) standing(ctx context.Context, s *store.Store) (*Standing, err
 	return p.task.standing(ctx, s)
 }
 
-// prepare vets a submission, creates its task, and builds the binaries that the task
-// needs. If the submission could not be read completely, err is the reason.
-func (g *Grading) prepare(ctx context.Context, on marks.Base,
-	sub *intake.Submission, err error, scratch string) *prepared {
-	p := &prepared{on: on, sub: sub, err: err}
+// sharesStandalone reports whether the standalone parts get the results that they had on the student's own Raft.
+func (p *prepared) sharesStandalone() bool { return p.own != nil && p.own.err == nil }
+
+// prepare vets a submission, creates its task, and builds the binaries that the task needs. If the submission could
+// not be read completely, err is the reason. If own is nil, it uses the student's own Raft. Otherwise it uses the
+// reference, and own is the result of the first call.
+func (g *Grading) prepare(ctx context.Context, own *prepared, sub *intake.Submission, err error, scratch string) *prepared {
+	p := &prepared{on: marks.Own, own: own, sub: sub, err: err}
 	lab := g.Lab // lab.On lists the labs for which the student's files are used
-	if on == marks.Reference {
+	if own != nil {
+		p.on = marks.Reference
 		lab = g.Lab.Alone()
 		var withReference *intake.Submission
 		if withReference, p.err = g.Course.OnReference(sub, g.Lab); p.err == nil {
 			p.sub = withReference
 		}
 	}
+	scratch = filepath.Join(scratch, string(p.on))
 	if p.err == nil {
 		p.warnings, p.err = g.vet(ctx, p.sub, lab)
 	}
@@ -57,14 +64,14 @@ func (g *Grading) prepare(ctx context.Context, on marks.Base,
 	}
 	if p.err == nil {
 		p.version = with.version
-		p.task = g.task(with.sum, on, lab, p.sub)
+		p.task = g.task(with.sum, p, lab)
 		p.err = g.addBinaries(ctx, p, lab, scratch)
 	}
 	if rejection := new(marks.Rejection); p.task != nil && errors.As(p.err, &rejection) {
 		warnings, err := g.Course.Rest(ctx, p.sub, lab, rejection)
 		if p.err = err; err == nil {
 			p.warnings = warnings
-			p.task = g.task(with.sum, on, lab, p.sub)
+			p.task = g.task(with.sum, p, lab)
 			p.err = g.addBinaries(ctx, p, lab, scratch+"-rest")
 		}
 	}

@@ -68,9 +68,9 @@ func (g *Grading) enqueueOne(ctx context.Context, h intake.Source, scratch strin
 // enqueueVersion queues one version of a submission, and adds it to the submission's counts in q.
 func (g *Grading) enqueueVersion(ctx context.Context, h intake.Source, scratch string, q *Queued) error {
 	sub, readErr := g.Course.Read(h, g.Lab)
-	all := []*prepared{g.prepare(ctx, marks.Own, sub, readErr, filepath.Join(scratch, string(marks.Own)))}
+	all := []*prepared{g.prepare(ctx, nil, sub, readErr, scratch)}
 	if g.usesReference(sub) {
-		all = append(all, g.prepare(ctx, marks.Reference, sub, nil, filepath.Join(scratch, string(marks.Reference))))
+		all = append(all, g.prepare(ctx, all[0], sub, nil, scratch))
 	}
 	var runnable []*prepared
 	for _, p := range all {

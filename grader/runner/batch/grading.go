@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"os"
 	"path/filepath"
 	"strings"
@@ -198,10 +199,10 @@ func (g *Grading) join(ctx context.Context, from []intake.Source) (err error) {
 	return err
 }
 
-// suiteRuns returns how many runs the plan has for all of the lab's tests.
-func (g *Grading) suiteRuns() int {
+// suiteRuns returns how many runs the plan has for all of a lab's tests.
+func (g *Grading) suiteRuns(lab *marks.Lab) int {
 	n := 0
-	for test := range g.Lab.Tests() {
+	for test := range lab.Tests() {
 		n += g.Plan.RunsOf(test)
 	}
 	return n
@@ -211,20 +212,20 @@ func (g *Grading) suiteRuns() int {
 // runs on the reference Raft only if every submission needs them.
 func (g *Grading) expectedRuns() int {
 	if len(g.Lab.On) > 0 && g.Lab.Counts == marks.Reference {
-		return 2 * g.suiteRuns()
+		return g.suiteRuns(g.Lab) + g.suiteRuns(g.Lab.WithoutStandalone())
 	}
-	return g.suiteRuns()
+	return g.suiteRuns(g.Lab)
 }
 
 // usesReference reports whether a submission can also run on the reference solutions of
 // the labs that the lab builds on.
 func (g *Grading) usesReference(sub *intake.Submission) bool {
-	return len(g.Lab.On) > 0 && len(g.Lab.FilesOf(g.Lab, sub.Files)) > 0
+	return g.Lab.RunsOnOthers() && len(g.Lab.FilesOf(g.Lab, sub.Files)) > 0
 }
 
 // referenceMayCount reports whether the result on the reference solutions can decide a grade.
 func (g *Grading) referenceMayCount() bool {
-	return len(g.Lab.On) > 0 && (g.Lab.Counts == marks.Reference || g.Lab.Counts == marks.Better)
+	return g.Lab.RunsOnOthers() && (g.Lab.Counts == marks.Reference || g.Lab.Counts == marks.Better)
 }
 
 // isUncounted reports whether it is called with the suite of a task for the first time. Identical submissions share
@@ -264,18 +265,20 @@ func (s *submission) grade(ctx context.Context) *marks.Grade {
 	s.missing = sub.StandIns
 	first, stop := s.firstContext(ctx)
 	defer stop()
-	grade := s.gradeOn(first, marks.Own, sub, err)
-	needsReference := s.usesReference(sub) && s.Lab.Counts.NeedsReference(grade)
+	own := s.prepare(first, nil, sub, err, s.scratch)
+	grade := s.gradeOn(first, own)
+	needsReference := s.usesReference(sub) && s.Lab.NeedsReference(grade)
 	// If the second result may count, even a stopped grading must show that its runs are missing.
 	if needsReference && grade.Broken == "" && (ctx.Err() == nil || s.referenceMayCount()) {
 		if first.Err() != nil && ctx.Err() == nil { // the missing runs on the student's own files are no longer needed
+			own.err = first.Err() // so the second round runs the standalone parts too
 			if err := s.Store.Begin(context.WithoutCancel(ctx), s.Batch); err != nil {
 				s.stop(err)
 			}
 		}
 		s.ownGrade = grade
-		setRunsLeft(s.suiteRuns())
-		grade = marks.Together(s.Lab.Counts, grade, s.gradeOn(ctx, marks.Reference, sub, nil))
+		setRunsLeft(s.suiteRuns(s.Lab.WithoutStandalone()))
+		grade = marks.Together(s.Lab.Counts, grade, s.gradeOn(ctx, s.prepare(ctx, own, sub, nil, s.scratch)))
 	}
 	if submitted.Harness != grade.Harness {
 		grade.SubmittedHarness = submitted.Harness
@@ -286,15 +289,13 @@ func (s *submission) grade(ctx context.Context) *marks.Grade {
 	return s.describe(grade)
 }
 
-// gradeOn vets and builds the submission on the student's own Raft or on the reference, runs its tests, and
-// scores the results. err is the error from reading the submission, or nil.
-func (s *submission) gradeOn(ctx context.Context, on marks.Base, sub *intake.Submission, err error) *marks.Grade {
-	p := s.prepare(ctx, on, sub, err, filepath.Join(s.scratch, string(on)))
+// gradeOn runs the tests of a prepared submission, and scores the results.
+func (s *submission) gradeOn(ctx context.Context, p *prepared) *marks.Grade {
 	p.missing = s.missing
-	var results marks.Results
 	ranIn := sandbox.InWords(s.Course.Sandbox)
 	if p.err == nil {
-		results, err = s.results(ctx, p)
+		var err error
+		p.results, err = s.results(ctx, p)
 		if err == nil {
 			ranIn, err = s.ranIn(ctx, p.task)
 		}
@@ -303,7 +304,7 @@ func (s *submission) gradeOn(ctx context.Context, on marks.Base, sub *intake.Sub
 			s.stop(err)
 		}
 	}
-	grade := s.score(p, results)
+	grade := s.score(p, p.results)
 	grade.Sandbox = ranIn
 	if s.SoFar != nil && ctx.Err() != nil {
 		s.credit(grade)
@@ -318,6 +319,9 @@ func (s *submission) gradeOn(ctx context.Context, on marks.Base, sub *intake.Sub
 func (g *Grading) score(p *prepared, results marks.Results) *marks.Grade {
 	var rejection *marks.Rejection
 	errors.As(p.err, &rejection)
+	if p.sharesStandalone() && p.err == nil {
+		results = withStandalone(g.Lab, results, p.own.results)
+	}
 	grade := marks.Score(g.Lab, p.sub.Submitted(), g.Plan, p.warnings, results, rejection)
 	grade.Sandbox = sandbox.InWords(g.Course.Sandbox)
 	grade.Harness = g.Course.Harness
@@ -341,12 +345,26 @@ func (g *Grading) score(p *prepared, results marks.Results) *marks.Grade {
 	if err != nil && p.err == nil {
 		p.err = err
 	}
-	if len(g.Lab.On) > 0 {
+	if g.Lab.RunsOnOthers() {
 		grade.Base = p.on
 		grade.Counts = cmp.Or(g.Lab.Counts, marks.Own)
 		grade.On = g.Lab.On
 	}
 	return grade
+}
+
+// withStandalone returns a copy of the results on the reference, with those of the standalone parts taken from own.
+func withStandalone(lab *marks.Lab, onReference, own marks.Results) marks.Results {
+	all := make(marks.Results)
+	maps.Copy(all, onReference)
+	for _, part := range lab.Parts {
+		if part.Standalone {
+			for _, test := range part.Tests {
+				all[test.Name] = own[test.Name]
+			}
+		}
+	}
+	return all
 }
 
 // reportSoFar scores the results that are known now, and passes them to SoFar.

@@ -142,7 +142,7 @@ func TestTimeOfTheBases(t *testing.T) {
 		marks.Better:    time.Hour / 2,
 		marks.Reference: time.Hour / 2,
 	} {
-		g := &Grading{Lab: &marks.Lab{On: []string{"lab4"}, Counts: counts}}
+		g := &Grading{Lab: &marks.Lab{On: []string{"lab4"}, Counts: counts, Parts: []marks.Part{{Name: "5A"}}}}
 		first, stop := g.firstContext(ctx)
 		defer stop()
 		at, limited := first.Deadline()

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"slices"
 
-	"distlabs/grader/intake"
 	"distlabs/grader/marks"
 	"distlabs/grader/runner/store"
 )
@@ -41,9 +40,9 @@ const (
 
 // task returns the task of a submission, without binaries. lab.On must list only the labs for which the
 // student's files are used.
-func (g *Grading) task(sources string, on marks.Base, lab *marks.Lab, sub *intake.Submission) *Task {
+func (g *Grading) task(sources string, p *prepared, lab *marks.Lab) *Task {
 	t := &Task{
-		Suite: suiteKey(g.Course, sources, lab, on, sub),
+		Suite: suiteKey(g.Course, sources, lab, p.on, p.sub),
 		Alone: len(lab.On) < len(g.Lab.On),
 		Runs:  g.Plan.Runs,
 		Salt:  g.Plan.Salt,
@@ -53,7 +52,10 @@ func (g *Grading) task(sources string, on marks.Base, lab *marks.Lab, sub *intak
 	for _, lab := range g.Course.LabsOf(g.Lab) {
 		t.Labs = append(t.Labs, *lab)
 	}
-	t.Unwritten, _ = g.Course.Unwritten(sub, g.Lab) // [Grading.score] reports the error
+	if p.sharesStandalone() {
+		t.Labs[0] = *g.Lab.WithoutStandalone()
+	}
+	t.Unwritten, _ = g.Course.Unwritten(p.sub, g.Lab) // [Grading.score] reports the error
 	t.Key = keyOf(t.Suite, t.Runs, t.All, t.Salt, t.Labs)
 	for test := range t.lab().Tests() {
 		t.First = t.runKey(test, 0)
@@ -147,7 +149,7 @@ func (s *Standing) failed() (n int) {
 
 // continues reports whether the task that follows must run too.
 func (s *Standing) continues(t *Task) bool {
-	return s.Left == 0 && t.Then != "" && t.lab().Counts.NeedsReference(s.Grade)
+	return s.Left == 0 && t.Then != "" && t.lab().NeedsReference(s.Grade)
 }
 
 // standing returns the progress of the task. Its outcomes hold only the fields that the score depends on.
