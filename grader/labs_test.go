@@ -137,7 +137,7 @@ func TestPointsOfThePartsStay(t *testing.T) {
 		"2A": 25, "2B": 30, "2C": 20, "2D": 25,
 		"3A": 25, "3B": 23, "3C": 22, "3D": 26, "3E": 9, "3K": 13,
 		"4A": 25, "4B": 38, "4C": 21, "4D": 19, "4E": 25, "4P": 16,
-		"5A": 48, "5B": 14, "5C": 15, "5D": 14, "5E": 19,
+		"5A": 48, "5B": 14, "5C": 15, "5D": 14, "5E": 19, "5T": 24,
 	}
 	for _, lab := range labs {
 		for _, part := range lab.Parts {

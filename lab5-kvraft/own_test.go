@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"distlabs/lab5-kvraft/kvtest"
+	"distlabs/lab5-kvraft/txntest"
 	"distlabs/labrpc"
 )
 
@@ -25,5 +26,16 @@ func TestOwnLeaderCrashes5A(t *testing.T) {
 		c.Restart(leader)
 		c.Net().SetLinks(kvtest.Good) // the faults are over, so all calls must return
 		load.Stop()
+	})
+}
+
+// Two transactions each read the key that the other one writes, and shard b restarts while they run.
+func TestOwnShardRestarts5T(t *testing.T) {
+	runTxns(t, txntest.Setup{Clients: 2, Link: txntest.Uneven}, func(c *txntest.Cluster) {
+		c.Begin(0, "a1* b1") // client 0 reads a1 and b1, and writes a1
+		c.Begin(1, "b1* a1")
+		c.SleepUpTo(100 * ms)
+		c.Restart(1) // the shards are the nodes 0 to 3
+		c.Settle()   // the faults are over, so both calls must return
 	})
 }

@@ -88,6 +88,7 @@ var special = []Lab{{
 		{Part: "5C", Calls: "FastReads ReadIndex"},
 		{Part: "5D", Names: []string{"KV.ChangeServers", "Clerk.ChangeServers"}},
 		{Part: "5E", Names: []string{"ShardClerk"}, Calls: "Sharded ShardOf"},
+		{Part: "5T", Names: []string{"TxnServer", "TxnClerk"}},
 	},
 }}
 

@@ -7,6 +7,7 @@ import (
 	"distlabs/grader/skip"
 	"distlabs/lab5-kvraft/kvapi"
 	"distlabs/lab5-kvraft/kvtest"
+	"distlabs/lab5-kvraft/txntest"
 )
 
 // The grader builds the tests of this folder together with the public tests, in place of
@@ -47,6 +48,7 @@ var (
 	onServers     func(t *testing.T, servers int, body func(*play))
 	runGroups     func(t *testing.T, groups int, o options, body func(*cluster))
 	onGroups      func(t *testing.T, maxState int, body func(*stage))
+	runTxns       func(*testing.T, txntest.Setup, func(*txntest.Cluster))
 
 	proposeInOrder func(*stage, []kvapi.Command) ([]*kvtest.Client, []*kvtest.Asked)
 )

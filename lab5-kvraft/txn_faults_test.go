@@ -1,0 +1,90 @@
+package kvraft_test
+
+import (
+	"testing"
+	"time"
+
+	"distlabs/lab5-kvraft/txnapi"
+	"distlabs/lab5-kvraft/txntest"
+	"distlabs/labrpc"
+)
+
+// Every request arrives again half a minute later, so whole conversations are repeated in their original order. The
+// copies must neither repeat a transaction nor leave a key blocked.
+func TestEcho5T(t *testing.T) {
+	echo := labrpc.Link{Delay: txntest.Steady.Delay, Duplicate: 1, ReorderBy: labrpc.Fixed(30 * time.Second)}
+	runTxns(t, txntest.Setup{Clients: 2, Link: echo}, func(c *txntest.Cluster) {
+		c.Weather(txntest.Storm{Calls: 50, Think: 3 * time.Second, Delay: 31 * time.Second})
+	})
+}
+
+// interruptedTxn is the transaction of client 0 that the following tests interrupt.
+const interruptedTxn = "a1* b1* c1"
+
+// beginRivalTxns lets clients 1 to 3 each write one of its keys.
+func beginRivalTxns(c *txntest.Cluster) []*txntest.Call {
+	return []*txntest.Call{c.Begin(1, "a1*"), c.Begin(2, "b1*"), c.Begin(3, "c1*")}
+}
+
+// A client crashes after its first request, the next time after its second, and so on. While it stays down, other
+// clients must be able to use its keys, and they must see all of its writes or none.
+func TestClientCrashes5T(t *testing.T) {
+	runTxns(t, txntest.Setup{Clients: 4, Link: txntest.Uneven}, func(c *txntest.Cluster) {
+		c.Sweep(interruptedTxn, c.Node(0), txntest.AfterRequest, func() {
+			c.Sleep(5 * txntest.Hop)
+			c.Await(beginRivalTxns(c)...)
+			c.Audit()
+			c.Restart(c.Node(0))
+		})
+	})
+}
+
+// At each moment of a transaction, its client or one of its shards is cut off for 11 to 13 s, which is longer than any
+// timeout that a design can afford. All nodes must agree on the outcome, and nobody may wait for a client.
+func TestCutOff5T(t *testing.T) {
+	const hop = txntest.Hop
+	runTxns(t, txntest.Setup{Clients: 4}, func(c *txntest.Cluster) {
+		hops := min(24, c.Do(0, interruptedTxn)/hop+1)
+		for _, node := range []labrpc.NodeID{c.Node(0), 0, 1, 2} {
+			for i := range 2 * hops { // twice, because the length of the cut decides whose retry arrives first
+				c.Sleep(time.Second)
+				c.BeginRound()
+				c.Begin(0, interruptedTxn)
+				c.Sleep(i/2*hop + hop/2)
+				c.CutOff(node)
+				end := c.Now() + txntest.Patience + time.Second
+				if rivals := beginRivalTxns(c); node == c.Node(0) {
+					c.Await(rivals...)
+				}
+				// If the transaction has returned, its client carries on. The shards must still remember the outcome.
+				for _, key := range []string{"a2", "b2", "c2", "a2", "b2", "c2"} {
+					if c.Sleep(20 * hop); txnapi.ServerOf(key) != node {
+						c.Begin(0, key+"*")
+					}
+				}
+				c.Sleep(max(0, end-c.Now()))
+				c.SleepUpTo(2 * time.Second)
+				c.Settle()
+				c.Audit()
+			}
+		}
+	})
+}
+
+// Each shard of a transaction crashes after each of its saves, requests and replies, and restarts at once. The
+// transaction must take effect exactly once, on all of its shards.
+func TestShardCrashes5T(t *testing.T) {
+	points := []func(int) labrpc.CrashPoint{labrpc.AfterSave, txntest.AfterRequest, txntest.AfterReply}
+	runTxns(t, txntest.Setup{Clients: 4, Link: txntest.Uneven}, func(c *txntest.Cluster) {
+		for shard := range labrpc.NodeID(3) {
+			for _, point := range points {
+				c.Sweep(interruptedTxn, shard, point, func() {
+					c.Restart(shard)
+					beginRivalTxns(c)
+					c.Settle()
+					c.Audit()
+				})
+			}
+		}
+	})
+}

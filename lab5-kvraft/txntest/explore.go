@@ -1,0 +1,130 @@
+package txntest
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"time"
+
+	"distlabs/labrpc"
+	"distlabs/labrpc/explore"
+	"distlabs/labrpc/trace"
+)
+
+// The actions of a schedule, besides crashes and restarts.
+const (
+	beginAction     = "begin"
+	cutAction       = "cut off"
+	reconnectAction = "reconnect"
+)
+
+// follow lets a schedule take the place of a test's script. The network may do anything, and any node but the auditor
+// may crash or be cut off. After the schedule, all messages between connected nodes arrive, so calls must return.
+func (c *Cluster) follow(s *explore.Scheduler) {
+	net, auditor := c.Net(), c.Node(c.Clients())
+	s.States = func() (all [][]explore.State) {
+		for id := range auditor + 1 {
+			all = append(all, c.statesOf(id))
+		}
+		return all
+	}
+	for id := c.Node(0); id <= auditor; id++ {
+		rate := 180 / c.Clients()
+		if id == auditor {
+			rate = 0 // only to repeat a script
+		}
+		s.Offer(explore.Option{Name: beginAction, Node: id, Rate: rate,
+			If:  func() bool { return c.isIdle(id) },
+			Arg: func(r *rand.Rand) string { return c.newName() + " " + Random(r, "a1", "b1", "c1") },
+			Do:  func(text string) { c.begin(id, text) }})
+	}
+	for id := range auditor {
+		s.Offer(explore.Option{Name: string(trace.Crash), Node: id, Rate: 3, Do: func(string) { net.Crash(id) }})
+		s.Offer(explore.Option{Name: string(trace.Restart), Node: id, Rate: 100, Down: true,
+			Do: func(string) { net.Restart(id) }})
+		s.Offer(explore.Option{Name: cutAction, Node: id, Rate: 1,
+			If: func() bool { return !c.isCut(id) },
+			Do: func(string) { c.CutOff(id) }})
+		s.Offer(explore.Option{Name: reconnectAction, Node: id, Rate: 30,
+			If: func() bool { return c.isCut(id) },
+			Do: func(string) { c.Reconnect(id) }})
+	}
+	s.OfferCrashPoints()
+	s.Longest = 20 * time.Second
+	s.Play(net)
+
+	c.awaitUnaffected()
+	c.Settle()
+	c.Audit()
+}
+
+// awaitUnaffected waits for the open calls that have nothing to do with the shards that are down or cut off.
+func (c *Cluster) awaitUnaffected() {
+	for _, call := range c.openCalls() {
+		if rule := c.ruleDespiteFaults(call); rule != "" {
+			c.AwaitFor(rule, call)
+		}
+	}
+}
+
+// ruleDespiteFaults returns the rule by which a call must return although some shards are unreachable, or "". A call
+// may wait for any transaction that shared a key or a client with it, however indirectly, and for all of their shards.
+func (c *Cluster) ruleDespiteFaults(call *Call) string {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	isAway := func(id labrpc.NodeID) bool { return c.nodes[id].isDown || c.nodes[id].isCut }
+	if isAway(call.node) || !slices.ContainsFunc([]labrpc.NodeID{0, 1, 2, 3}, isAway) {
+		return ""
+	}
+	related := []*Call{call}
+	for i := 0; i < len(related); i++ {
+		if slices.ContainsFunc(shardsOf(related[i].Txn), isAway) {
+			return ""
+		}
+		for _, other := range c.calls {
+			if (other.node == related[i].node || shareKey(other, related[i])) && !slices.Contains(related, other) {
+				related = append(related, other)
+			}
+		}
+	}
+	switch {
+	case len(related) < len(c.calls):
+		return OtherKeysGoOn
+	case len(related) == 1:
+		return OwnShardsSuffice
+	}
+	return "" // it may have a conflict, and there is no other group of clients
+}
+
+// statesOf returns what a picture shows about a node: a client's latest call, and the size of the node's disk. Only the
+// student's code knows what the saved bytes mean, so a shard's keys are among its variables instead.
+func (c *Cluster) statesOf(id labrpc.NodeID) []explore.State {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	n := c.nodes[id]
+	if n.env == nil {
+		return nil
+	}
+	var states []explore.State
+	if !isShard(id) {
+		state := explore.State{Key: callKey, Value: "none", Known: true}
+		if n.call != nil {
+			state.Value = n.call.state()
+		}
+		states = append(states, state)
+	}
+	if disk := n.env.Persister(); isShard(id) || sizeOf(disk) > 0 {
+		states = append(states, explore.State{Key: "saved", Value: fmt.Sprint(sizeOf(disk), " bytes")})
+	}
+	return states
+}
+
+func sizeOf(disk *labrpc.Persister) int { return disk.RaftStateSize() + disk.SnapshotSize() }
+
+// SavedBytes returns the size of everything that the servers and clients have saved.
+func (c *Cluster) SavedBytes() (bytes int) {
+	for id := range labrpc.NodeID(len(c.names)) {
+		bytes += sizeOf(c.Net().Disk(id))
+	}
+	return bytes
+}
