@@ -32,10 +32,10 @@ func TestOwnLeaderCrashes5A(t *testing.T) {
 // Two transactions each read the key that the other one writes, and shard b restarts while they run.
 func TestOwnShardRestarts5T(t *testing.T) {
 	runTxns(t, txntest.Setup{Clients: 2, Link: txntest.Uneven}, func(c *txntest.Cluster) {
-		c.Begin(0, "a1* b1") // client 0 reads a1 and b1, and writes a1
-		c.Begin(1, "b1* a1")
+		c.Begin(4, "a1* b1") // client 4 reads a1 and b1, and writes a1
+		c.Begin(5, "b1* a1")
 		c.SleepUpTo(100 * ms)
-		c.Restart(1) // the shards are the nodes 0 to 3
+		c.Restart(1) // the nodes 0 to 3 are the shards a to d
 		c.Settle()   // the faults are over, so both calls must return
 	})
 }

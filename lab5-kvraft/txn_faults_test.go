@@ -18,23 +18,23 @@ func TestEcho5T(t *testing.T) {
 	})
 }
 
-// interruptedTxn is the transaction of client 0 that the following tests interrupt.
+// interruptedTxn is the transaction of client 4 that the following tests interrupt.
 const interruptedTxn = "a1* b1* c1"
 
-// beginRivalTxns lets clients 1 to 3 each write one of its keys.
+// beginRivalTxns lets clients 5 to 7 each write one of its keys.
 func beginRivalTxns(c *txntest.Cluster) []*txntest.Call {
-	return []*txntest.Call{c.Begin(1, "a1*"), c.Begin(2, "b1*"), c.Begin(3, "c1*")}
+	return []*txntest.Call{c.Begin(5, "a1*"), c.Begin(6, "b1*"), c.Begin(7, "c1*")}
 }
 
 // A client crashes after its first request, the next time after its second, and so on. While it stays down, other
 // clients must be able to use its keys, and they must see all of its writes or none.
 func TestClientCrashes5T(t *testing.T) {
 	runTxns(t, txntest.Setup{Clients: 4, Link: txntest.Uneven}, func(c *txntest.Cluster) {
-		c.Sweep(interruptedTxn, c.Node(0), txntest.AfterRequest, func() {
+		c.Sweep(interruptedTxn, 4, txntest.AfterRequest, func() {
 			c.Sleep(5 * txntest.Hop)
 			c.Await(beginRivalTxns(c)...)
 			c.Audit()
-			c.Restart(c.Node(0))
+			c.Restart(4)
 		})
 	})
 }
@@ -44,22 +44,22 @@ func TestClientCrashes5T(t *testing.T) {
 func TestCutOff5T(t *testing.T) {
 	const hop = txntest.Hop
 	runTxns(t, txntest.Setup{Clients: 4}, func(c *txntest.Cluster) {
-		hops := min(24, c.Do(0, interruptedTxn)/hop+1)
-		for _, node := range []labrpc.NodeID{c.Node(0), 0, 1, 2} {
+		hops := min(24, c.Do(4, interruptedTxn)/hop+1)
+		for _, node := range []labrpc.NodeID{4, 0, 1, 2} {
 			for i := range 2 * hops { // twice, because the length of the cut decides whose retry arrives first
 				c.Sleep(time.Second)
 				c.BeginRound()
-				c.Begin(0, interruptedTxn)
+				c.Begin(4, interruptedTxn)
 				c.Sleep(i/2*hop + hop/2)
 				c.CutOff(node)
 				end := c.Now() + txntest.Patience + time.Second
-				if rivals := beginRivalTxns(c); node == c.Node(0) {
+				if rivals := beginRivalTxns(c); node == 4 {
 					c.Await(rivals...)
 				}
 				// If the transaction has returned, its client carries on. The shards must still remember the outcome.
 				for _, key := range []string{"a2", "b2", "c2", "a2", "b2", "c2"} {
 					if c.Sleep(20 * hop); txnapi.ServerOf(key) != node {
-						c.Begin(0, key+"*")
+						c.Begin(4, key+"*")
 					}
 				}
 				c.Sleep(max(0, end-c.Now()))

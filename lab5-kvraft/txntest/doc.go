@@ -4,9 +4,9 @@
 // [Run] starts a [Cluster] and a script that acts on it. A script writes a transaction as a list of keys, with a star
 // after each key that is also written:
 //
-//	first := c.Begin(0, "a1* b1") // client 0 reads a1 and b1, and writes a1
+//	first := c.Begin(4, "a1* b1") // client 4 reads a1 and b1, and writes a1
 //	c.Restart(1)                  // shard b crashes and restarts
-//	c.Do(1, "b1* a1")             // client 1 runs a transaction to its end
+//	c.Do(5, "b1* a1")             // client 5 runs a transaction to its end
 //	c.Await(first)
 //
 // The rules are in rules.go, and every failure names one of them. history.go decides whether the results are strictly

@@ -21,15 +21,15 @@ const (
 // follow lets a schedule take the place of a test's script. The network may do anything, and any node but the auditor
 // may crash or be cut off. After the schedule, all messages between connected nodes arrive, so calls must return.
 func (c *Cluster) follow(s *explore.Scheduler) {
-	net, auditor := c.Net(), c.Node(c.Clients())
+	net, auditor := c.Net(), c.auditor()
 	s.States = func() (all [][]explore.State) {
 		for id := range auditor + 1 {
 			all = append(all, c.statesOf(id))
 		}
 		return all
 	}
-	for id := c.Node(0); id <= auditor; id++ {
-		rate := 180 / c.Clients()
+	for _, id := range append(c.Clients(), auditor) {
+		rate := 180 / max(1, len(c.Clients()))
 		if id == auditor {
 			rate = 0 // only to repeat a script
 		}
@@ -114,7 +114,7 @@ func (c *Cluster) statesOf(id labrpc.NodeID) []explore.State {
 		states = append(states, state)
 	}
 	if disk := n.env.Persister(); isShard(id) || sizeOf(disk) > 0 {
-		states = append(states, explore.State{Key: "saved", Value: fmt.Sprint(sizeOf(disk), " bytes")})
+		states = append(states, explore.State{Key: "saved", Value: fmt.Sprint(sizeOf(disk), " bytes"), Source: explore.OnDisk})
 	}
 	return states
 }

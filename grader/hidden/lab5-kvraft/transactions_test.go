@@ -70,6 +70,6 @@ func TestEverything5T(t *testing.T) {
 // crash or are cut off at any time. The results must be strictly serializable, and all calls must return afterwards.
 func TestRandomSchedules5T(t *testing.T) {
 	simtest.Explore(t, 20_000, func(t *testing.T) {
-		runTxns(t, txntest.Setup{Clients: 3, Link: txntest.Uneven}, func(c *txntest.Cluster) { c.Do(0, "a1* b1* c1") })
+		runTxns(t, txntest.Setup{Clients: 3, Link: txntest.Uneven}, func(c *txntest.Cluster) { c.Do(4, "a1* b1* c1") })
 	})
 }
