@@ -30,18 +30,6 @@ func (m posted[S]) String() string {
 
 // explore runs the processes according to a schedule.
 func (c *Cast[S]) explore(s *explore.Scheduler) {
-	s.States = func() [][]explore.State {
-		c.mu.Lock()
-		defer c.mu.Unlock()
-		all := make([][]explore.State, len(c.envs))
-		for p := range all {
-			all[p] = []explore.State{{Key: "timestamp", Value: "none"}}
-		}
-		for i, e := range c.history.Events {
-			all[e.Process][0].Value = c.texts[i]
-		}
-		return all
-	}
 	for p := range c.envs {
 		node := labrpc.NodeID(p)
 		s.Offer(explore.Option{Name: eventAction, Node: node, Rate: 100, Do: func(string) { c.tick(p) }})

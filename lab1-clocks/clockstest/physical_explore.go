@@ -18,23 +18,7 @@ const (
 // explore runs the clients according to a schedule. No message takes less than MinDelay.
 func (s *Site) explore(x *explore.Scheduler) {
 	x.Least = s.Discipline.MinDelay
-	read := &readings{byClient: make(map[int][]time.Duration)}
-	x.States = func() [][]explore.State {
-		all := make([][]explore.State, max(len(s.clients), int(s.Discipline.Server))+1) // the server has the true time
-		for _, c := range s.clients {
-			off := c.clock.Now().Sub(s.True()).Round(time.Millisecond)
-			bound := "unknown"
-			if b := c.clock.Bound(); b < time.Hour {
-				bound = fmt.Sprint(b.Round(time.Millisecond))
-			}
-			all[c.number] = []explore.State{
-				{Key: "clock", Value: fmt.Sprintf("%v %s the true time", off.Abs(), direction(off))},
-				{Key: "Bound", Value: bound},
-			}
-			all[c.number] = append(all[c.number], read.states(c.number)...)
-		}
-		return all
-	}
+	s.readings = &readings{byClient: make(map[int][]time.Duration)}
 	for _, c := range s.clients {
 		node := labrpc.NodeID(c.number)
 		synchronise, look := func() { c.Sync() }, s.Look
@@ -44,7 +28,7 @@ func (s *Site) explore(x *explore.Scheduler) {
 		x.Offer(explore.Option{Name: syncAction, Node: node, Rate: 100, Do: func(string) { synchronise() }})
 		x.Offer(explore.Option{Name: lookAction, Node: node, Rate: 50, Do: func(string) {
 			if x.Watch {
-				read.add(c.number, c.clock.Now().Sub(s.Net().Epoch()))
+				s.readings.add(c.number, c.clock.Now().Sub(s.Net().Epoch()))
 			}
 			look()
 		}})

@@ -15,13 +15,6 @@ const (
 
 // explore runs a schedule with the actions of the clients. The network may do anything.
 func (c *Clients) explore(s *explore.Scheduler) {
-	s.States = func() [][]explore.State {
-		all := make([][]explore.State, len(c.users)+1) // the coordinator has no such state
-		for p := range c.users {
-			all[p] = []explore.State{c.lockState(p)}
-		}
-		return all
-	}
 	for p := range c.users {
 		c.offer(s, p)
 	}
@@ -42,20 +35,9 @@ func (u *Users) offer(s *explore.Scheduler, p labrpc.NodeID) {
 	})
 }
 
-func (u *Users) lockState(p labrpc.NodeID) explore.State {
-	return explore.State{Key: lockKey, Value: u.state(p)}
-}
-
 // explore runs a schedule with the actions of the members. No message to a process that is up is lost or late.
 func (g *Group) explore(s *explore.Scheduler) {
 	s.Bound = g.Config.Bound
-	s.States = func() [][]explore.State {
-		all := make([][]explore.State, len(g.members))
-		for p, m := range g.members {
-			all[p] = []explore.State{g.lockState(labrpc.NodeID(p)), coordinatorState(m)}
-		}
-		return all
-	}
 	for p := range g.members {
 		p := labrpc.NodeID(p)
 		g.offer(s, p)
@@ -67,15 +49,6 @@ func (g *Group) explore(s *explore.Scheduler) {
 // explore runs a schedule with the actions of the processes. No message to a process that is up is lost or late.
 func (c *Electorate) explore(s *explore.Scheduler) {
 	s.Bound = c.Config.Bound
-	running := newElections(c.Config)
-	c.Check(running)
-	s.States = func() [][]explore.State {
-		all := make([][]explore.State, len(c.electors))
-		for p, e := range c.electors {
-			all[p] = []explore.State{running.state(p), coordinatorState(e)}
-		}
-		return all
-	}
 	for p := range c.electors {
 		p := labrpc.NodeID(p)
 		s.Offer(explore.Option{Name: electAction, Node: p, Rate: 20, Do: func(string) { c.Elect(p) }})

@@ -19,17 +19,7 @@ func (g *Grove) explore(s *explore.Scheduler) {
 	x := peertest.NewTurns(s, nil)
 	g.Start(0)
 	members := 1
-	s.States = func() [][]explore.State {
-		all := make([][]explore.State, len(g.holders))
-		for p := range all {
-			value := "no"
-			if p := labrpc.NodeID(p); g.up(p) {
-				value = fmt.Sprint("as ", g.Contact(p)) // messages show nodes in this way
-			}
-			all[p] = []explore.State{{Key: "in the tree", Value: value}}
-		}
-		return all
-	}
+	g.isBrief = !s.Watch
 	for p := range g.holders {
 		p := labrpc.NodeID(p)
 		anyMember := func(r *rand.Rand) string {

@@ -47,6 +47,7 @@ func RunTable[H Holder](t *testing.T, newHolder func(*labrpc.Env) H, machines in
 	peertest.Run(t, tableOptions(machines), func(w *peertest.World) *Machines {
 		m := new(Machines)
 		prepare(m, w, machines, newHolder)
+		w.Show(m.picture)
 		return m
 	}, nil, body)
 }

@@ -26,6 +26,7 @@ func (w *SearchWorld) must(query string, of func(labrpc.NodeID) bool) (hits []ch
 // returns the reason. For a hit that must not occur, tooMany returns the violation, or nil if the hit may occur.
 func (w *SearchWorld) checkHits(asker labrpc.NodeID, query string, hits, must []chordapi.Hit,
 	why func(owner labrpc.NodeID) peertest.Reason, tooMany func(hit chordapi.Hit) *trace.RuleError) {
+	w.noteResult(asker, query, hits)
 	fail := func(b *trace.RuleError, owner labrpc.NodeID) {
 		b.Nodes = slices.Compact([]int{int(asker), int(owner)})
 		w.Fail(b)

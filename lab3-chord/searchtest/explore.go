@@ -1,7 +1,6 @@
 package searchtest
 
 import (
-	"fmt"
 	"math/rand/v2"
 	"slices"
 	"strconv"
@@ -23,6 +22,7 @@ const (
 // prepare has returned.
 func (w *SearchWorld) explore(s *explore.Scheduler, prepare func()) *peertest.Turns {
 	s.Bound = hop
+	w.isBrief = !s.Watch
 	w.AtEnd(w.End)
 	return peertest.NewTurns(s, prepare)
 }
@@ -52,9 +52,6 @@ func (w *SearchWorld) searches(m labrpc.NodeID, search func(query string)) explo
 func (h *Hub) explore(s *explore.Scheduler) {
 	x := h.SearchWorld.explore(s, func() { h.Sleep(3 * hop) })
 	s.Once = true // a registration that arrives again after the peer has left would be valid
-	registered := &registrations{peers: make([]bool, len(h.sharers))}
-	h.Check(registered)
-	s.States = registered.states
 	crash, restart := string(trace.Crash), string(trace.Restart)
 	x.OnlyOne(explore.Option{Name: crash, Rate: 10, Do: func(string) { h.Crash(h.Options.Index) }}, peertest.Always)
 	x.OnlyOne(explore.Option{Name: restart, Rate: 60, Down: true, Do: func(string) {
@@ -97,47 +94,10 @@ func (h *Hub) waitUntilRegistered(p labrpc.NodeID) {
 	}
 }
 
-// registrations records which peers have registered at the index, according to the messages
-// that have arrived.
-type registrations struct{ peers []bool }
-
-// Observe implements [trace.Checker].
-func (r *registrations) Observe(e *trace.Event) error {
-	switch {
-	case e.Kind == trace.Crash && e.Node == 0:
-		clear(r.peers)
-	case e.Kind == trace.Deliver && !e.Reply && e.Method == "Index.Register":
-		r.peers[e.From] = true
-	case e.Kind == trace.Deliver && !e.Reply && e.Method == "Index.Leave":
-		r.peers[e.From] = false
-	}
-	return nil
-}
-
-func (r *registrations) states() [][]explore.State {
-	all := make([][]explore.State, len(r.peers))
-	var peers []labrpc.NodeID
-	for p, is := range r.peers {
-		if is {
-			peers = append(peers, labrpc.NodeID(p))
-		}
-	}
-	all[0] = []explore.State{{Key: "registered peers", Value: peertest.List(peers)}}
-	return all
-}
-
 // explore runs servents according to a schedule. They search at the same time, and messages
 // arrive in any order and also twice.
 func (o *Overlay) explore(s *explore.Scheduler) {
 	x := o.SearchWorld.explore(s, o.link)
-	s.States = func() [][]explore.State {
-		all := make([][]explore.State, len(o.servents))
-		for m, servent := range o.servents {
-			neighbours := slices.Sorted(slices.Values(servent.Neighbours()))
-			all[m] = []explore.State{{Key: "neighbours", Value: peertest.List(neighbours)}}
-		}
-		return all
-	}
 	for m := range o.servents {
 		m := labrpc.NodeID(m)
 		x.Together(o.searches(m, func(query string) { o.Search(m, query) }))
@@ -150,17 +110,6 @@ func (o *Overlay) explore(s *explore.Scheduler) {
 func (n *Tiers) explore(s *explore.Scheduler) {
 	x := n.SearchWorld.explore(s, func() { n.Sleep(3 * hop) })
 	s.Once = true
-	s.States = func() [][]explore.State {
-		all := make([][]explore.State, len(n.nodes))
-		for m := len(n.Graph); m < len(n.nodes); m++ {
-			value := "none"
-			if p, ok := n.nodes[m].Supernode(); ok {
-				value = fmt.Sprint(p)
-			}
-			all[m] = []explore.State{{Key: "supernode", Value: value}}
-		}
-		return all
-	}
 	for m := range n.nodes {
 		m := labrpc.NodeID(m)
 		if n.nodes[m] != nil {

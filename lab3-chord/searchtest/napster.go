@@ -36,6 +36,7 @@ type Napster struct {
 type Hub struct {
 	SearchWorld
 	Options chordapi.NapsterOptions
+	index   any      // as it was last started
 	sharers []Sharer // by node; nil for scripted peers
 	left    []bool   // by node
 }
@@ -61,7 +62,11 @@ func RunNapster[L Library, X any, S Sharer](t *testing.T, newLibrary func(*labrp
 			left:        make([]bool, len(shares)),
 		}
 		w.Uses("NapsterOptions", h.Options)
-		w.Start(o.Index, func(env *labrpc.Env) { env.Serve(newIndex(env, h.Options)) })
+		w.Show(h.states)
+		w.Start(o.Index, func(env *labrpc.Env) {
+			h.index = newIndex(env, h.Options)
+			env.Serve(h.index)
+		})
 		for p := labrpc.NodeID(1); int(p) <= len(o.Peers); p++ {
 			w.Start(p, func(env *labrpc.Env) {
 				if slices.Contains(o.Played, p) {
@@ -81,7 +86,9 @@ func RunNapster[L Library, X any, S Sharer](t *testing.T, newLibrary func(*labrp
 	if len(o.Played) > 0 {
 		follow = nil
 	}
-	peertest.Run(t, searchOptions(names, o.Wire, o.Limits, o.RealTime), start, follow, func(h *Hub) {
+	options := searchOptions(names, o.Wire, o.Limits, o.RealTime)
+	options.Played = o.Played
+	peertest.Run(t, options, start, follow, func(h *Hub) {
 		h.Sleep(3 * hop)
 		body(h)
 	})

@@ -3,6 +3,7 @@ package searchtest
 import (
 	"maps"
 	"slices"
+	"sync/atomic"
 	"time"
 
 	"distlabs/lab3-chord/chordapi"
@@ -42,6 +43,9 @@ type SearchWorld struct {
 	libraries []Library                 // by node; nil for scripted nodes
 	fetches   map[[2]labrpc.NodeID]bool // the receivers and owners of all transfers
 	before    int64                     // the last request before the last Count
+
+	results []atomic.Pointer[result] // by node: its last search, for the picture
+	isBrief bool                     // nobody sees the states, so they leave out the files
 }
 
 func newSearchWorld(w *peertest.World, shares []chordapi.Share, checkers ...trace.Checker) SearchWorld {
@@ -59,6 +63,7 @@ func newSearchWorld(w *peertest.World, shares []chordapi.Share, checkers ...trac
 		shares:    shares,
 		libraries: make([]Library, len(shares)),
 		fetches:   make(map[[2]labrpc.NodeID]bool),
+		results:   make([]atomic.Pointer[result], len(shares)),
 	}
 }
 

@@ -1,8 +1,6 @@
 package swarmtest
 
 import (
-	"fmt"
-	"maps"
 	"slices"
 	"sync"
 	"time"
@@ -25,7 +23,7 @@ const (
 func (s *Swarm) explore(x *explore.Scheduler) {
 	x.Bound = s.crowd.Link.Delay.Max
 	x.Once = true
-	x.States = s.checker.states
+	s.isBrief = !x.Watch
 	s.AtEnd(s.End)
 	s.Join(s.crowd.Late...)
 	x.Offer(explore.Option{
@@ -45,20 +43,6 @@ func (s *Swarm) explore(x *explore.Scheduler) {
 	}
 }
 
-// states returns which chunks each peer has, and which neighbours it has unchoked.
-func (j *SwarmChecker) states() [][]explore.State {
-	j.mu.Lock()
-	defer j.mu.Unlock()
-	all := make([][]explore.State, len(j.peers))
-	for i, p := range j.peers[1:] {
-		all[i+1] = []explore.State{
-			{Key: "chunks", Value: fmt.Sprintf("%d of %d", len(chunksOf(p.has)), len(p.has))},
-			{Key: "unchoked", Value: peertest.List(slices.Sorted(maps.Keys(p.open)))},
-		}
-	}
-	return all
-}
-
 // explore runs nodes without a tracker according to a schedule. They announce themselves at
 // the same time, and the torrent gets new owners.
 func (m *Meeting) explore(s *explore.Scheduler) {
@@ -75,15 +59,6 @@ func (m *Meeting) explore(s *explore.Scheduler) {
 	known := make([]map[labrpc.NodeID]time.Duration, len(m.finders))
 	for p := range known {
 		known[p] = make(map[labrpc.NodeID]time.Duration)
-	}
-	s.States = func() [][]explore.State {
-		mu.Lock()
-		defer mu.Unlock()
-		all := make([][]explore.State, len(known))
-		for p := range all {
-			all[p] = []explore.State{{Key: "owns the torrent", Value: fmt.Sprint(p == owner)}}
-		}
-		return all
 	}
 	for p := range m.finders {
 		p := labrpc.NodeID(p)

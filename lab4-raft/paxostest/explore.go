@@ -19,7 +19,6 @@ const (
 // explore runs the proposers and acceptors according to a schedule. The network may do
 // anything, and any node may crash.
 func (s *Synod) explore(x *explore.Scheduler) {
-	x.States = s.states
 	for i := range s.up {
 		p := labrpc.NodeID(i)
 		x.Offer(explore.Option{Name: string(trace.Crash), Node: p, Rate: 5, Do: func(string) { s.Crash(p) }})
@@ -53,24 +52,4 @@ func (s *Synod) idle(p labrpc.NodeID) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.proposals[p] == nil || s.proposals[p].done
-}
-
-// states returns the results of the proposers, and what is on the disks of the acceptors.
-func (s *Synod) states() [][]explore.State {
-	all := make([][]explore.State, len(s.up))
-	for p := range s.proposers {
-		value := "none"
-		if a := s.last(labrpc.NodeID(p)); a.ok {
-			value = strconv.Quote(a.chosen)
-		}
-		all[p] = []explore.State{{Key: "result", Value: value}}
-	}
-	for _, a := range s.acceptors {
-		disk := s.checker.acceptors[int(a)].disk
-		all[a] = []explore.State{
-			{Key: "promised", Value: fmt.Sprint(disk.Promised)},
-			{Key: "accepted", Value: acceptedText(disk.AcceptedNumber, disk.AcceptedValue)},
-		}
-	}
-	return all
 }

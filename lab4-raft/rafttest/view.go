@@ -58,6 +58,8 @@ type serverView struct {
 	durable *image   // the last one that would survive a crash
 	cached  []*image // saved but not yet durable
 
+	isUndecoded bool // its last Save couldn't be decoded, so saved is an earlier one
+
 	restored *image // what was on disk when this incarnation started
 
 	start raftapi.Term  // the term on disk when this incarnation started
@@ -312,6 +314,7 @@ func (s *view) save(e *trace.Event) *trace.RuleError {
 		return nil
 	}
 	i, err := s.readSave(e, m.saved)
+	m.isUndecoded = err != nil
 	if err != nil && s.o.Volatile {
 		s.ignoreDisks()
 		return nil

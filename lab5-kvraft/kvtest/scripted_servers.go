@@ -31,6 +31,7 @@ type Play struct {
 	last     raftapi.Change   // its last reply; NotLeader before the first one
 	keys     Model
 	results  map[kvapi.Command]kvapi.Result // of the executed commands
+	callings []*Calling                     // all calls of the clerks
 }
 
 // A Request is a command that a server has received.
@@ -80,6 +81,9 @@ func OnServers(t *testing.T, made Made, servers int, body func(p *Play)) {
 		Link:   labrpc.Link{Delay: labrpc.Fixed(ms / 10)},
 		Limits: simtest.Limits{Virtual: time.Hour},
 	}
+	for id := range labrpc.NodeID(servers) {
+		options.Played = append(options.Played, id)
+	}
 	simtest.Run(t, options, func(w *simtest.World) {
 		p := &Play{
 			World:   w,
@@ -97,6 +101,7 @@ func OnServers(t *testing.T, made Made, servers int, body func(p *Play)) {
 			type KV struct{ scriptedServer } // the service is named after the type
 			w.Start(id, func(env *labrpc.Env) { env.Serve(&KV{scriptedServer{p, id}}) })
 		}
+		w.Show(p.picture)
 		w.Start(labrpc.NodeID(servers), func(env *labrpc.Env) {
 			p.mu.Lock()
 			defer p.mu.Unlock()
@@ -234,6 +239,9 @@ type Calling struct {
 // messages, for example "Put(x, a)".
 func (p *Play) Call(what string, f func()) *Calling {
 	c := &Calling{p: p, what: what, began: p.Now(), done: make(chan struct{})}
+	p.mu.Lock()
+	p.callings = append(p.callings, c)
+	p.mu.Unlock()
 	go func() {
 		defer close(c.done)
 		defer p.Recover()

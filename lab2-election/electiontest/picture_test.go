@@ -8,11 +8,12 @@ import (
 	"distlabs/lab2-election/electionapi"
 	"distlabs/labgob/wire"
 	"distlabs/labrpc"
+	"distlabs/labrpc/explore"
 	"distlabs/labrpc/trace"
 )
 
-// The diagram of a run shows the coordinators that the messages show.
-func TestObserver(t *testing.T) {
+// The messages show which elections are running, and what a scripted process claims.
+func TestElectionsInMessages(t *testing.T) {
 	x := newElections(electionapi.Config{Weights: []int{0, 1, 2}})
 	id := int64(0)
 	add := func(e trace.Event) int64 {
@@ -29,26 +30,26 @@ func TestObserver(t *testing.T) {
 			add(trace.Event{Kind: trace.Deliver, Node: to, From: from, To: to, Method: method, Cause: cause})
 		}
 	}
-	expect := func(election, coordinator [3]string) {
+	expect := func(claimed string, elections ...string) {
 		t.Helper()
-		for p, states := range x.States() {
-			require.Equal(t, election[p], states[0].Value, p)
-			require.Equal(t, coordinator[p], states[1].Value, p)
+		for p, want := range elections {
+			require.Equal(t, want, x.state(labrpc.NodeID(p)).Value, p)
 		}
+		require.Contains(t, x.claims(2), explore.State{Key: "coordinator", Value: claimed, Source: explore.Claimed})
 	}
 	send(0, 1, "Lock.Request", struct{ N int }{1})()
-	require.Empty(t, x.States()[0], "the messages of 2D are the student's")
+	require.False(t, x.areKnown, "the messages of 2D are the student's")
 	send(1, 2, "Bully.Election", electionapi.ElectionArgs{From: 1})()
-	expect([3]string{"none", "running", "none"}, [3]string{"none", "none", "none"})
+	expect("none", "none", "running")
 	late := send(2, 1, "Bully.Victory", electionapi.VictoryArgs{From: 2})
-	expect([3]string{"none", "running", "none"}, [3]string{"none", "none", "process 2"})
+	expect("process 2", "none", "running")
 	late()
-	expect([3]string{"none", "none", "none"}, [3]string{"none", "process 2", "process 2"})
+	expect("process 2", "none", "none")
 	add(trace.Event{Kind: trace.Crash, Node: 2})
 	send(0, 1, "Ring.Election", electionapi.RingElectionArgs{List: []labrpc.NodeID{0}})()
-	expect([3]string{"running", "none", "none"}, [3]string{"none", "process 2", "none"})
+	expect("none", "running", "none")
 	living := electionapi.RingCoordinatorArgs{Living: []labrpc.NodeID{0, 1}}
 	send(0, 1, "Ring.Coordinator", living)()
 	send(1, 0, "Ring.Coordinator", living)()
-	expect([3]string{"none", "none", "none"}, [3]string{"process 1", "process 1", "none"})
+	expect("none", "none", "none")
 }

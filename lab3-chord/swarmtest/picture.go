@@ -1,0 +1,110 @@
+package swarmtest
+
+import (
+	"bytes"
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"distlabs/lab3-chord/peertest"
+	"distlabs/labrpc"
+	"distlabs/labrpc/explore"
+	"distlabs/labrpc/simtest"
+)
+
+// states returns a peer's chunks and the neighbours that it has unchoked, or the peers that the tracker knows.
+func (s *Swarm) states(p labrpc.NodeID) []explore.State {
+	var states []explore.State
+	source := explore.Inferred
+	switch player, peer := s.players[p], s.peers[p]; {
+	case p == s.Options.Tracker && !s.isBrief:
+		return []explore.State{tracked(s.tracker)}
+	case player != nil:
+		source = explore.Claimed
+		states = s.chunks(func(i int) []byte { return player.chunks[i] }, source)
+	case peer == nil:
+		return nil
+	case s.isBrief:
+		states = []explore.State{{Key: "Missing", Value: fmt.Sprint(peer.Missing())}}
+	default:
+		states = s.chunks(peer.Chunk, "")
+		states = append(states, explore.State{Key: "Missing", Value: fmt.Sprint(peer.Missing()), Known: true})
+	}
+	return append(states, explore.State{Key: "unchoked", Value: peertest.List(s.openTo(p)), Source: source})
+}
+
+// chunks describes the chunks that a peer has.
+func (s *Swarm) chunks(chunk func(i int) []byte, source string) []explore.State {
+	var held, wrong []int
+	for i, want := range s.file {
+		data := chunk(i)
+		if data != nil {
+			held = append(held, i)
+		}
+		if data != nil && !bytes.Equal(data, want) {
+			wrong = append(wrong, i)
+		}
+	}
+	has := ranges(held)
+	if wrong != nil {
+		has += "; corrupted: " + ranges(wrong)
+	}
+	return []explore.State{
+		{Key: "chunks", Value: fmt.Sprintf("%d of %d", len(held), len(s.file)), Source: source},
+		{Key: "has", Value: has, Known: true, Source: source},
+	}
+}
+
+// ranges returns a text such as "0–3, 7" for ascending numbers.
+func ranges(numbers []int) string {
+	var texts []string
+	for len(numbers) > 0 {
+		n := 1
+		for n < len(numbers) && numbers[n] == numbers[0]+n {
+			n++
+		}
+		text := fmt.Sprint(numbers[0])
+		if n > 1 {
+			text += fmt.Sprint("–", numbers[n-1])
+		}
+		texts, numbers = append(texts, text), numbers[n:]
+	}
+	return cmp.Or(strings.Join(texts, ", "), "none")
+}
+
+// openTo returns the neighbours to which a peer has sent an Unchoke, and no Choke since.
+func (s *Swarm) openTo(p labrpc.NodeID) (neighbours []int) {
+	if player := s.players[p]; player != nil {
+		for q, lets := range player.lets {
+			if lets {
+				neighbours = append(neighbours, int(q))
+			}
+		}
+		return slices.Sorted(slices.Values(neighbours))
+	}
+	s.checker.mu.Lock()
+	defer s.checker.mu.Unlock()
+	return slices.Sorted(maps.Keys(s.checker.peers[p].open))
+}
+
+// states returns whether the oracle names a node as the owner of a torrent, and the peers that the node knows.
+func (m *Meeting) states(p labrpc.NodeID) []explore.State {
+	m.oracle.mu.Lock()
+	owns := slices.Contains(slices.Collect(maps.Values(m.oracle.owners)), p)
+	m.oracle.mu.Unlock()
+	return []explore.State{
+		{Key: "owns the torrent", Value: fmt.Sprint(owns), Source: "set by the test"},
+		tracked(m.finders[p]),
+	}
+}
+
+// tracked returns the peers that a tracker holds, in all its swarms.
+func tracked(tracker any) explore.State {
+	state := explore.State{Key: "tracked peers", Value: simtest.NotFound, Known: true}
+	if field, ok := simtest.FindField(tracker, "swarm", simtest.Holds[labrpc.NodeID]); ok {
+		state.Value, state.Source = peertest.Set(simtest.ValuesIn[labrpc.NodeID](field)), field.Source()
+	}
+	return state
+}
