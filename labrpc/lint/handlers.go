@@ -2,6 +2,8 @@ package lint
 
 import (
 	"go/ast"
+	"slices"
+	"strings"
 
 	"distlabs/labrpc/source"
 )
@@ -9,7 +11,7 @@ import (
 // checkHandlers warns of methods that other nodes call and that wait for calls themselves.
 func (k *checker) checkHandlers() {
 	for _, fn := range k.Functions() {
-		if !k.IsHandler(fn) {
+		if !k.IsHandler(fn) || k.isForTransactions(fn) {
 			continue
 		}
 		if call := k.callWithin(fn); call != nil {
@@ -18,6 +20,17 @@ func (k *checker) checkHandlers() {
 				fn.Name.Name, source.Text(call.Fun), at.Filename, at.Line)
 		}
 	}
+}
+
+// isForTransactions reports whether a handler belongs to part 5T, in which a coordinator may wait for the other shards.
+// Students choose their own types there, so any handler counts if its file uses the part's API.
+func (k *checker) isForTransactions(fn *ast.FuncDecl) bool {
+	receiver, _, _ := strings.Cut(source.FuncName(fn), ".")
+	isAPI := func(spec *ast.ImportSpec) bool { return spec.Path.Value == `"distlabs/lab5-kvraft/txnapi"` }
+	usesAPI := slices.ContainsFunc(k.Syntax, func(f *ast.File) bool {
+		return slices.Contains(f.Decls, ast.Decl(fn)) && slices.ContainsFunc(f.Imports, isAPI)
+	})
+	return usesAPI || receiver == "TxnServer" || receiver == "TxnClerk"
 }
 
 // callWithin returns a remote call that a function makes in its own goroutine, possibly in
