@@ -94,6 +94,10 @@ func TestTheTableIsTheSuite(t *testing.T) {
 		require.Equal(t, have, want, "the table of %s", lab.Dir)
 		students := labcourse.Find(lab.Dir)
 		require.Equal(t, lab.On, students.On, "package labrpc/course must have the labs that %s builds on", lab.Dir)
+		for _, part := range lab.Parts {
+			require.Equal(t, part.Standalone, students.IsStandalone("Test"+part.Name),
+				"package labrpc/course must agree on whether %s is standalone", part.Name)
+		}
 		require.Equal(t, lab.Imports, students.Imports,
 			"package labrpc/course must have what the table allows %s to import", lab.Dir)
 	}

@@ -12,6 +12,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 )
 
@@ -35,6 +36,8 @@ type Stubs struct {
 	// Calls lists methods and fields that this part uses and no earlier part needs, separated by spaces. It is set if
 	// students can start the part by extending an earlier part's functions. Uses in a later part's code don't count.
 	Calls string
+
+	Standalone bool // the part uses nothing from the labs in [Lab.On]
 }
 
 // special holds a row for each lab that sets any field besides Dir. The instructors' table of labs, which students do
@@ -88,7 +91,7 @@ var special = []Lab{{
 		{Part: "5C", Calls: "FastReads ReadIndex"},
 		{Part: "5D", Names: []string{"KV.ChangeServers", "Clerk.ChangeServers"}},
 		{Part: "5E", Names: []string{"ShardClerk"}, Calls: "Sharded ShardOf"},
-		{Part: "5T", Names: []string{"TxnServer", "TxnClerk"}},
+		{Part: "5T", Names: []string{"TxnServer", "TxnClerk"}, Standalone: true},
 	},
 }}
 
@@ -100,6 +103,11 @@ func Find(dir string) Lab {
 		}
 	}
 	return Lab{Dir: dir}
+}
+
+// IsStandalone reports whether a test belongs to a part that doesn't use the labs that l builds on.
+func (l Lab) IsStandalone(test string) bool {
+	return slices.ContainsFunc(l.Stubs, func(s Stubs) bool { return s.Standalone && s.Part == PartOf(l.Dir, test) })
 }
 
 // Folders returns the folders with the student's files that a program of the lab consists of: its own folder, and the

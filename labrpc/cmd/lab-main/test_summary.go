@@ -36,6 +36,7 @@ func (t *testCommand) printSummary(passed bool) {
 	if passed || t.runs.verbose { // otherwise they would distract from the failure
 		t.printNotes(t.lab, t.notes)
 	}
+	t.printMeasurements()
 	t.printCounts()
 	for _, line := range t.summary.lines {
 		t.printf("%s\n", line)
@@ -55,13 +56,25 @@ func (t *testCommand) printSummary(passed bool) {
 		t.printf("lint found %s (see above); %s\n", say.Count(bad.warnings, "warning"),
 			cmp.Or(explained(t.ran, bad.found), t.lab.warningsCost(bad)))
 	}
-	if !passed {
+	failedOnEarlierLab := func(o *outcome) bool { return !o.passed && !course.Find(t.lab.name).IsStandalone(o.job.test) }
+	if slices.ContainsFunc(t.ran, failedOnEarlierLab) {
 		for _, name := range t.lab.unwrittenLabs() {
 			t.printf("%s still contains only stubs, so the tests that use it can't pass\n", name)
 		}
 	}
 	if passed && t.thorough() {
 		t.printNext()
+	}
+}
+
+// printMeasurements prints what the tests that passed have measured.
+func (t *testCommand) printMeasurements() {
+	for _, o := range t.ran {
+		if o.passed && o.best != nil {
+			for _, line := range o.best.Measured {
+				t.printf("%s\n", line)
+			}
+		}
 	}
 }
 
