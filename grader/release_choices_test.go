@@ -177,7 +177,8 @@ var topics = map[string][]string{
 	"3K":        {"in Kademlia"},
 	"4A":        {"rafttest"},
 	"4P":        {"Paxos", "paxostest"},
-	"5A":        {"clerk", "key-value"},
+	"5A":        {"key-value", "kvtest"},
+	"5T":        {"txntest", "TxnClerk"},
 	"lab4-raft": {"Raft"},
 }
 
