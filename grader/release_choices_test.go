@@ -207,6 +207,10 @@ func (c *releasedChoice) checkMentions(t *testing.T, table []marks.Lab) {
 			continue
 		}
 		read := strings.ReplaceAll(readable(name, text), "ReadRaftState", "") // every release has this method
+		for _, lab := range c.Labs() {
+			_, title, _ := strings.Cut(lab.Title, ": ")
+			read = strings.ReplaceAll(read, title, "") // a lab keeps its title, whichever parts it has
+		}
 		for _, word := range forbidden {
 			assert.False(t, strings.Contains(read, word), "%s mentions %q, which is missing", name, word)
 		}
