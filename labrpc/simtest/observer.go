@@ -22,10 +22,14 @@ type Observer interface {
 // observedStates returns the changes that the run's observer sees in its events. There are none if there is no
 // observer, or if the beginning of the run is missing.
 func (r *run) observedStates(events []trace.Event) (changes []trace.Event) {
-	if r.opt.Observer == nil || len(events) == 0 || events[0].ID != 1 {
+	o, seen := r.reader.observer, r.reader.observed
+	if r.opt.Observer == nil || len(events) == 0 || events[0].ID > seen+1 {
 		return nil
 	}
-	o := r.opt.Observer()
+	if o == nil {
+		o = r.opt.Observer()
+	}
+	events = events[seen+1-events[0].ID:]
 	lastStates := o.States
 	if whole, ok := o.(interface{ LastStates() [][]explore.State }); ok {
 		lastStates = whole.LastStates

@@ -21,6 +21,10 @@ type reader struct {
 	window *trace.Window // the events in which to read; nil means all
 	nodes  []readNode    // nil unless the run reads its nodes
 
+	// observer has seen the events before the window, which the log of a long run doesn't keep. It may be nil.
+	observer Observer
+	observed int64 // the number of these events
+
 	changes     []trace.Event // of the states, in the order of the run; see [trace.HTMLOptions.States]
 	rounds      int           // the number of calls of readNodes so far
 	atViolation int64         // the number of events when the run reached the window's violation, or 0
@@ -47,6 +51,10 @@ func (rd *reader) isOn() bool { return rd.nodes != nil }
 
 // Observe implements [trace.Checker].
 func (rd *reader) Observe(e *trace.Event) error {
+	if rd.observer != nil && e.ID < rd.window.Before {
+		_ = rd.observer.Observe(e)
+		rd.observed = e.ID
+	}
 	if e.Node < 0 || e.Node >= len(rd.nodes) {
 		return nil
 	}
@@ -84,9 +92,9 @@ func (rd *reader) record(node int, states []explore.State, problem string, after
 	n.problem = problem
 }
 
-// readNodes reads the nodes that have had an event, and those in changed. At the violation and at the end of the test,
-// it reads all nodes. All other goroutines must be blocked.
-func (r *run) readNodes(now time.Duration, changed []int, w *fields.Watcher) {
+// readNodes reads the nodes that have had an event, or whose variables have changed. At the violation and at the end of
+// the test, it reads all nodes. All other goroutines must be blocked.
+func (r *run) readNodes(now time.Duration, changed []fields.Group, w *fields.Watcher) {
 	rd := &r.reader
 	if !rd.isOn() || rd.hasEnded || rd.read.Load() == nil {
 		return
@@ -111,7 +119,7 @@ func (r *run) readNodes(now time.Duration, changed []int, w *fields.Watcher) {
 	hasRead := false
 	for id := range rd.nodes {
 		n := &rd.nodes[id]
-		if slices.Contains(changed, id) {
+		if slices.ContainsFunc(changed, func(g fields.Group) bool { return g.Node == id }) {
 			n.markChanged(now)
 		}
 		if n.isDown || n.isFresh && !readsAll {
@@ -129,21 +137,14 @@ func (r *run) readNodes(now time.Duration, changed []int, w *fields.Watcher) {
 			rd.record(id, n.states, problem, after)
 		}
 	}
-	if hasRead && hasAssigned(w) {
+	if hasRead && slices.ContainsFunc(w.Look(), isAssigned) {
 		r.fail(&Failure{Cause: Undecided, Rule: changedByReading, Text: "reading a node's state changed its variables."})
 	}
 }
 
-// hasAssigned reports whether an assignment has changed one of the student's variables since the watcher's last look.
-func hasAssigned(w *fields.Watcher) bool {
-	changed := len(w.Look())
-	if changed == 0 {
-		return false
-	}
-	groups := w.Groups()
-	return slices.ContainsFunc(groups[max(0, len(groups)-changed):], func(g fields.Group) bool {
-		return !g.First && slices.ContainsFunc(g.Changes, func(c fields.Change) bool { return c.Place.Line != 0 })
-	})
+// isAssigned reports whether the student's code is known to have made one of these changes.
+func isAssigned(g fields.Group) bool {
+	return !g.First && slices.ContainsFunc(g.Changes, func(c fields.Change) bool { return c.Place.Func != "" })
 }
 
 // look calls read in a separate goroutine, because it may block or panic.

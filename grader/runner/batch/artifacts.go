@@ -17,8 +17,9 @@ import (
 const onlyDiagram = "DISTLABS_ONLY_DIAGRAM=1"
 
 // keepArtifacts stores the files of a run, and replaces their paths in the outcome by their stored names. If
-// its first failure violates a rule of the lab, it adds a short run (short.go). It drops the files of this
-// failure if an earlier run of the test failed in the same way, because the report shows only the first.
+// its first failure violates a rule of the lab, it adds a short run (short.go) and the nodes' states (picture.go).
+// It drops the files of this failure if an earlier run of the test failed in the same way, because the report shows
+// only the first.
 func (w *chunkWork) keepArtifacts(ctx context.Context, run marks.Run, o *marks.Outcome,
 	earlier map[int]marks.Outcome) error {
 	shown := false
@@ -32,6 +33,11 @@ func (w *chunkWork) keepArtifacts(ctx context.Context, run marks.Run, o *marks.O
 		f := &o.Failures[i]
 		if i == 0 && !shown && f.Cause == marks.CauseViolation {
 			if err := w.shorten(ctx, run, f); err != nil {
+				return err
+			}
+		}
+		if i == 0 && !shown {
+			if err := w.readNodes(ctx, run, f); err != nil {
 				return err
 			}
 		}

@@ -78,12 +78,9 @@ func (w *chunkWork) shorten(ctx context.Context, run marks.Run, f *marks.Failure
 // search repeats a run until it fails again, and adds the short run that the process has
 // found, if any.
 func (w *chunkWork) search(ctx context.Context, bin *runner.Binary, run marks.Run, f *marks.Failure) error {
-	limited := *bin
-	lab := *bin.Lab
-	limited.Lab = &lab
-	lab.Limits.Real = searchTime
+	limited := withSearchTime(bin)
 	for range repetitions {
-		p, err := w.course.Execute(ctx, &limited, []marks.Run{run}, fmt.Sprintf("%s-short-%s", bin.Path, run.Test.Name),
+		p, err := w.course.Execute(ctx, limited, []marks.Run{run}, fmt.Sprintf("%s-short-%s", bin.Path, run.Test.Name),
 			nil, fmt.Sprintf("-sim.shrink=%d", simtest.ShortBudget))
 		if ctx.Err() != nil {
 			return context.Cause(ctx)
@@ -101,6 +98,15 @@ func (w *chunkWork) search(ctx context.Context, bin *runner.Binary, run marks.Ru
 		f.Short = []string{fmt.Sprintf(text, repetitions)}
 	}
 	return nil
+}
+
+// withSearchTime returns a copy of a binary whose runs are limited to [searchTime].
+func withSearchTime(bin *runner.Binary) *runner.Binary {
+	limited := *bin
+	lab := *bin.Lab
+	limited.Lab = &lab
+	lab.Limits.Real = searchTime
+	return &limited
 }
 
 // addShort adds the short run and the variables that a process has found to a failure. The files of the

@@ -36,11 +36,12 @@ func saveTest(dir, name string, s simtest.Schedule) (test string, err error) {
 		first, rest := []rune(w)[0], []rune(w)[1:]
 		test += string(unicode.ToUpper(first)) + string(rest)
 	}
-	test += course.PartOf(filepath.Base(dir), s.Test)
+	original, _, _ := strings.Cut(s.Test, "/") // a subtest has no function
+	test += course.PartOf(filepath.Base(dir), original)
 	if _, err := os.Stat(filepath.Join(dir, file)); err == nil {
 		return "", fmt.Errorf("%s already exists; choose another name", file)
 	}
-	code, err := withTest(filepath.Join(dir, schedulesTest), dir, test, file, s.Test)
+	code, err := withTest(filepath.Join(dir, schedulesTest), dir, test, file, original)
 	if err != nil {
 		return "", err
 	}

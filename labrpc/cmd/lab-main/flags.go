@@ -89,11 +89,14 @@ func (o *runOptions) definePauses(fs *flag.FlagSet) {
 		"this turns off the rules that depend on timing")
 }
 
+// usualLimit is the real time after which a test is stopped.
+const usualLimit = 2 * time.Minute
+
 // defineProcesses defines the flags of the commands that start one process for each run.
 func (o *runOptions) defineProcesses(fs *flag.FlagSet) {
 	fs.BoolVar(&o.realtime, "realtime", false, "run in real time instead of virtual time")
 	fs.IntVar(&o.jobs, "jobs", runtime.NumCPU(), "run `N` tests in parallel")
-	fs.DurationVar(&o.limit, "limit", 2*time.Minute, "stop a test after `DURATION` of real time")
+	fs.DurationVar(&o.limit, "limit", usualLimit, "stop a test after `DURATION` of real time")
 }
 
 // ignoreRunFlags accepts those flags of [runOptions.define] that the command has not defined. A student can then

@@ -1,9 +1,10 @@
 import { element, keepFocusVisible, replace } from "./shared/dom.js";
 import { nodeCard, updateCard } from "./shared/nodes.js";
 import { call } from "./shared/server.js";
+import { update } from "./stage/elements.js";
 import { catchFocus } from "./stage/focus.js";
 import { apart, capital, messageOf } from "./stage/scene.js";
-import { newStage, update } from "./stage/stage.js";
+import { newStage } from "./stage/stage.js";
 import * as lab from "./lab.js"; // page.js of the lab's program; empty if it has none
 
 // The script of a lab may export a picture of its nodes and what belongs to it:

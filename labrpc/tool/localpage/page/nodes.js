@@ -1,14 +1,14 @@
-import { update } from "../stage/stage.js";
+import { update } from "../stage/elements.js";
 import { element, replace } from "./dom.js";
 
-// nodeCard shows one node: {name, down, leads, condition, states: [{Key, Value}], stacks}. States that
+// nodeCard shows one node: {name, down, leads, condition, states: [{Key, Value, Source}], stacks}. States that
 // differ from those of before are marked. The actions are buttons: [{label, title, run}]. Without onStacks,
 // there is no list of goroutines.
 export function nodeCard(node, before, actions, onStacks) {
   const old = new Map((before?.states ?? []).map((s) => [s.Key, s.Value]));
-  const states = (node.states ?? []).flatMap(({ Key, Value }) => {
+  const states = (node.states ?? []).flatMap(({ Key, Value, Source }) => {
     const changed = old.has(Key) && old.get(Key) !== Value;
-    return [element("dt", {}, Key), element("dd", { class: changed && "new", title: changed && `before: ${old.get(Key)}` }, Value || "–")];
+    return [element("dt", {}, Key), element("dd", { class: changed && "new", title: changed && `before: ${old.get(Key)}` }, Value || "–", Source ? element("small", {}, ` (${Source})`) : "")];
   });
   return element("article", { class: ["node", node.down && "down", node.leads && "leader"].filter(Boolean).join(" ") },
     element("header", {}, element("h3", {}, node.name), element("span", {}, node.condition ?? (node.down ? "down ✝" : "up"))),

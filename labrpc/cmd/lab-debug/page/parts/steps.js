@@ -22,11 +22,14 @@ export function takenStep(step, names) {
   return [element("h2", {}, `${verb} in this step`), element("b", {}, messageTitle(step, names)), contents(step)];
 }
 
+const around = 300; // steps on each side of the present one that are listed; the list is rebuilt for each move
+
 // stepList returns the items of the list of steps. Heartbeats and other repeated messages are
 // folded if they change no state, except the present step. A click calls run with the step's number.
 // broken is the number of the step that violates rule.
 export function stepList(steps, at, names, run, broken, rule) {
-  const items = [], seen = new Set();
+  const jump = (number, text) => element("li", {}, element("button", { class: "later", click: () => run(number) }, `… ${text}`));
+  const earlier = at - around - 1, items = earlier > 0 ? [jump(earlier, `${earlier} earlier steps`)] : [], seen = new Set();
   let folded = []; // [{step, item}]
   const unfold = () => {
     if (folded.length < 2) items.push(...folded.map((f) => f.item));
@@ -35,10 +38,14 @@ export function stepList(steps, at, names, run, broken, rule) {
   };
   steps.forEach((step, i) => {
     const number = i + 1, content = [step.kind, step.method, step.reply, step.hash].join(" ");
+    if (Math.abs(number - at) > around && number !== steps.length) return seen.add(content);
     const item = element("li", {}, element("button",
       { click: () => run(number), "data-key": number, class: [number > at && "later", step.changes && "changes", number === broken && "broken"].filter(Boolean).join(" "), "aria-current": number === at && "step", title: step.text },
       element("small", {}, seconds(step.at_ns)), `${number}. ${stepTitle(step, names)}`, number === broken ? element("b", {}, `✕ ${rule}`) : ""));
-    if (isMessage(step) && seen.has(content) && !step.changes && number !== at && number !== broken) {
+    if (number === steps.length && number > at + around + 1) {
+      unfold();
+      items.push(jump(at + around + 1, `${number - at - around - 1} more steps`), item);
+    } else if (isMessage(step) && seen.has(content) && !step.changes && number !== at && number !== broken) {
       folded.push({ step, item });
     } else {
       unfold();
