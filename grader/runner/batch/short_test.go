@@ -123,6 +123,28 @@ func TestShortRunIsUntrusted(t *testing.T) {
 	})
 }
 
+// A failure's sentence is never shown beside the picture of another run.
+func TestADiagramComesFromTheSameFailure(t *testing.T) {
+	first := marks.Failure{Cause: marks.CauseViolation, Rule: "Counts", Text: "it is 3", At: 5, Trace: "first"}
+	for want, changes := range map[string][]func(*marks.Failure){
+		"again": {func(*marks.Failure) {}},
+		"first": {
+			func(f *marks.Failure) { f.At++ },
+			func(f *marks.Failure) { f.Text = "it is 4" },
+			func(f *marks.Failure) { f.Rule = "NothingLost" },
+			func(f *marks.Failure) { f.Trace = "" },
+		},
+	} {
+		for _, change := range changes {
+			f, again := first, first
+			again.Trace = "again"
+			change(&again)
+			takeDiagram(&f, &runner.Ending{Records: []*simtest.Result{{Passed: true}, {Failure: &again}}})
+			require.Equal(t, want, f.Trace)
+		}
+	}
+}
+
 // A result of an earlier version can be read.
 func TestOutcomeWithoutShortRun(t *testing.T) {
 	const stored = `{"Test": "TestX", "Verdict": "fail",
