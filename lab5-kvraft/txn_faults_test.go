@@ -39,14 +39,15 @@ func TestClientCrashes5T(t *testing.T) {
 	})
 }
 
-// At each moment of a transaction, its client or one of its shards is cut off for 11 to 13 s, which is longer than any
-// timeout that a design can afford. All nodes must agree on the outcome, and nobody may wait for a client.
+// At each moment of a transaction, its client or one of its shards is cut off for 11 s, which is longer than any
+// timeout that a design can afford. Then either its own requests or those to it get through first. All nodes must agree
+// on the outcome, and nobody may wait for a client.
 func TestCutOff5T(t *testing.T) {
 	const hop = txntest.Hop
 	runTxns(t, txntest.Setup{Clients: 4}, func(c *txntest.Cluster) {
 		hops := min(24, c.Do(4, interruptedTxn)/hop+1)
 		for _, node := range []labrpc.NodeID{4, 0, 1, 2} {
-			for i := range 2 * hops { // twice, because the length of the cut decides whose retry arrives first
+			for i := range 2 * hops { // each moment twice
 				c.Sleep(time.Second)
 				c.BeginRound()
 				c.Begin(4, interruptedTxn)
@@ -63,7 +64,7 @@ func TestCutOff5T(t *testing.T) {
 					}
 				}
 				c.Sleep(max(0, end-c.Now()))
-				c.SleepUpTo(2 * time.Second)
+				c.ReconnectHalfway(node, i%2 == 0)
 				c.Settle()
 				c.Audit()
 			}

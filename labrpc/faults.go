@@ -11,6 +11,8 @@ type Link struct {
 	Duplicate float64 // the share of requests that arrive twice, from 0 to 1
 	Reorder   float64 // the share of messages that are delayed by ReorderBy in addition, from 0 to 1
 	ReorderBy Delay   // the additional delay of a reordered message or a duplicate
+
+	RepliesOnly bool // all requests are lost, as at a firewall, but replies are not affected
 }
 
 // Faults is a fault model: it decides what happens to each message. Its decisions
@@ -46,6 +48,7 @@ type Links struct {
 func (l *Links) Message(from, to NodeID, reply bool, c *chance) outcome {
 	link := l.link(from, to)
 	f := outcome{lost: c.hits(link.Loss), delay: link.Delay.draw(c)}
+	f.lost = f.lost || link.RepliesOnly && !reply
 	if c.hits(link.Reorder) {
 		f.delay += link.ReorderBy.draw(c)
 	}

@@ -29,6 +29,7 @@ import (
 	"distlabs/lab4-raft/paxostest"
 	"distlabs/lab4-raft/rafttest"
 	"distlabs/lab5-kvraft/kvtest"
+	"distlabs/lab5-kvraft/txntest"
 	"distlabs/labrpc/linear"
 	"distlabs/labrpc/simtest"
 	"distlabs/labrpc/tool/testrun"
@@ -64,7 +65,7 @@ func TestCounterexamples(t *testing.T) {
 		safety map[string]bool
 	}{
 		{"lab4-raft", safetyRules(slices.Concat(rafttest.AllRules, paxostest.AllRules)...)},
-		{"lab5-kvraft", safetyRules(kvtest.AllRules...)},
+		{"lab5-kvraft", safetyRules(slices.Concat(kvtest.AllRules, txntest.AllRules)...)},
 	} {
 		lab, err := marks.FindLab(course.Labs, l.name)
 		require.NoError(t, err)

@@ -1,7 +1,6 @@
 package txntest
 
 import (
-	"fmt"
 	"math/rand/v2"
 	"slices"
 	"time"
@@ -22,12 +21,6 @@ const (
 // may crash or be cut off. After the schedule, all messages between connected nodes arrive, so calls must return.
 func (c *Cluster) follow(s *explore.Scheduler) {
 	net, auditor := c.Net(), c.auditor()
-	s.States = func() (all [][]explore.State) {
-		for id := range auditor + 1 {
-			all = append(all, c.statesOf(id))
-		}
-		return all
-	}
 	for _, id := range append(c.Clients(), auditor) {
 		rate := 180 / max(1, len(c.Clients()))
 		if id == auditor {
@@ -94,37 +87,4 @@ func (c *Cluster) ruleDespiteFaults(call *Call) string {
 		return OwnShardsSuffice
 	}
 	return "" // it may have a conflict, and there is no other group of clients
-}
-
-// statesOf returns what a picture shows about a node: a client's latest call, and the size of the node's disk. Only the
-// student's code knows what the saved bytes mean, so a shard's keys are among its variables instead.
-func (c *Cluster) statesOf(id labrpc.NodeID) []explore.State {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	n := c.nodes[id]
-	if n.env == nil {
-		return nil
-	}
-	var states []explore.State
-	if !isShard(id) {
-		state := explore.State{Key: callKey, Value: "none", Known: true}
-		if n.call != nil {
-			state.Value = n.call.state()
-		}
-		states = append(states, state)
-	}
-	if disk := n.env.Persister(); isShard(id) || sizeOf(disk) > 0 {
-		states = append(states, explore.State{Key: "saved", Value: fmt.Sprint(sizeOf(disk), " bytes"), Source: explore.OnDisk})
-	}
-	return states
-}
-
-func sizeOf(disk *labrpc.Persister) int { return disk.RaftStateSize() + disk.SnapshotSize() }
-
-// SavedBytes returns the size of everything that the servers and clients have saved.
-func (c *Cluster) SavedBytes() (bytes int) {
-	for id := range labrpc.NodeID(len(c.names)) {
-		bytes += sizeOf(c.Net().Disk(id))
-	}
-	return bytes
 }

@@ -24,6 +24,7 @@ type Lab struct {
 	OwnClock bool     // nodes may read the time only from their own inexact clock
 	Stubs    []Stubs  // one for each part, because an instructor can make any part a bonus part
 	Searched []string // the parts in which "lab test" searches random schedules; nil means all
+	Live     []string // the parts whose schedules also check liveness, so that a short run can explain a stall
 }
 
 // Stubs says where students start a part. If they have written none of this code, and none of the functions that are
@@ -83,8 +84,9 @@ var special = []Lab{{
 		{Part: "4P", Names: []string{"Acceptor", "Proposer"}},
 	},
 }, {
-	Dir: "lab5-kvraft",
-	On:  []string{"lab4-raft"},
+	Dir:  "lab5-kvraft",
+	On:   []string{"lab4-raft"},
+	Live: []string{"5T"},
 	Stubs: []Stubs{
 		{Part: "5A", Names: []string{"KV.Do"}},
 		{Part: "5B", Calls: "MaxState Snapshot ReadSnapshot"},

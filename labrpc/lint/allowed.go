@@ -63,7 +63,7 @@ var allowed = map[string][]string{
 	},
 	"distlabs/labrpc.Faults":  {"Message", "Unreachable"},
 	"distlabs/labrpc.Image":   {"Hash", "Snapshot", "State", "Text", "Unmarshal"},
-	"distlabs/labrpc.Link":    {"Delay", "Duplicate", "Loss", "Reorder", "ReorderBy"},
+	"distlabs/labrpc.Link":    {"Delay", "Duplicate", "Loss", "Reorder", "ReorderBy", "RepliesOnly"},
 	"distlabs/labrpc.Links":   {"Default", "Message", "Unreachable"},
 	"distlabs/labrpc.Pending": {"All", "Earliest", "Find", "Len"},
 	"distlabs/labrpc.Persister": {
