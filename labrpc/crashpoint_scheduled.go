@@ -45,6 +45,12 @@ func (n *Network) crashText(nd *node, a *pendingCrash) string {
 		method := c.method[strings.LastIndexByte(c.method, '.')+1:]
 		return fmt.Sprintf("just before sending %s to %s", method, n.name(c.to))
 	}
+	switch a.of {
+	case actionRequest:
+		return "just after sending a request"
+	case actionReply:
+		return "just after sending a reply"
+	}
 	_, _, saves := nd.disk.read()
 	switch lost := saves - a.saves - int64(a.number); lost {
 	case 0:

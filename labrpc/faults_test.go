@@ -125,6 +125,18 @@ func TestLossAnswersAtTheTimeout(t *testing.T) {
 	}
 }
 
+func TestRepliesOnlyLosesOnlyRequests(t *testing.T) {
+	withDesk(t, simtest.Options{}, func(w *simtest.World, d *desk, end *labrpc.ClientEnd) {
+		w.Net().SetLink(1, 0, labrpc.Link{RepliesOnly: true})
+		ok, _ := ask(w, end, 1)
+		require.True(w, ok)
+		w.Net().SetLink(0, 1, labrpc.Link{RepliesOnly: true})
+		ok, _ = ask(w, end, 2)
+		require.False(w, ok)
+		require.Len(w, d.asked(), 1)
+	})
+}
+
 // The timeout of a call names its reason if the handler runs longer than the call.
 func TestCallReturnsWithinItsTimeoutWhateverTheHandlerDoes(t *testing.T) {
 	seen := &collector{}

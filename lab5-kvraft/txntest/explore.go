@@ -42,7 +42,7 @@ func (c *Cluster) follow(s *explore.Scheduler) {
 			If: func() bool { return c.isCut(id) },
 			Do: func(string) { c.Reconnect(id) }})
 	}
-	s.OfferCrashPoints()
+	s.OfferAllCrashPoints()
 	s.Longest = 20 * time.Second
 	s.Play(net)
 

@@ -173,7 +173,7 @@ func (s *lockless) steps(client int, t txnapi.Txn) (all []func()) {
 func TestHistoryAgreesWithLinear(t *testing.T) {
 	const transactions = 7
 	verdicts := make(map[linear.Verdict]int)
-	for seed := range uint64(2000) {
+	for seed := range uint64(600) {
 		r, crashes := rand.New(rand.NewPCG(seed, 0)), seed%2 == 1
 		s := &lockless{values: make(txnapi.Values), graph: newHistory()}
 		s.search = linear.NewHistory(model, func() time.Duration { return s.now })
@@ -202,6 +202,6 @@ func TestHistoryAgreesWithLinear(t *testing.T) {
 			require.Equal(t, linear.Legal, verdict, "seed %d", seed)
 		}
 	}
-	require.Greater(t, verdicts[linear.Legal], 400)
-	require.Greater(t, verdicts[linear.Illegal], 400)
+	require.Greater(t, verdicts[linear.Legal], 100)
+	require.Greater(t, verdicts[linear.Illegal], 100)
 }

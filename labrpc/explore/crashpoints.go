@@ -22,6 +22,19 @@ import (
 // ends when If is false or another node crashes. Crash points that the test sets itself are not affected.
 func (s *Scheduler) OfferCrashPoints() { s.offersPoints = true }
 
+// OfferAllCrashPoints is like [Scheduler.OfferCrashPoints], and adds the actions "crash after request" and "crash after
+// reply". Random schedules don't take them. They repeat a script that crashes nodes at such points: a node that crashed
+// only once it waited might already have saved what it had promised too early.
+func (s *Scheduler) OfferAllCrashPoints() { s.offersPoints, s.offersAllPoints = true, true }
+
+// points maps each action that sets a crash point to the point with a number.
+var points = map[string]func(number int) labrpc.CrashPoint{
+	midwork.AfterSave:     labrpc.AfterSave,
+	midwork.BeforeRequest: func(number int) labrpc.CrashPoint { return labrpc.BeforeRequest("", number) },
+	midwork.AfterRequest:  func(number int) labrpc.CrashPoint { return labrpc.AfterRequest("", number) },
+	midwork.AfterReply:    func(number int) labrpc.CrashPoint { return labrpc.AfterReply("", number) },
+}
+
 // A crasher manages one kind of crash point for one node. It belongs to the network's dispatcher.
 type crasher struct {
 	net     *labrpc.Network
@@ -48,20 +61,24 @@ func (s *Scheduler) addCrashers(net *labrpc.Network) {
 		if crash == nil {
 			continue
 		}
-		add := func(name string, mean int) {
+		add := func(name string, rate, mean int) {
 			c := &crasher{net: net, crash: crash}
 			s.crashers = append(s.crashers, c)
 			s.options[offer{name, node}] = &offered{crasher: c, Option: Option{
 				Name: name,
 				Node: node,
-				Rate: crash.Rate,
+				Rate: rate,
 				If:   crash.If,
 				Arg:  func(r *rand.Rand) string { return strconv.Itoa(drawNumber(r, mean)) },
 				Do:   func(string) {}, // Scheduler.take sets the point
 			}}
 		}
-		add(midwork.AfterSave, 2)
-		add(midwork.BeforeRequest, max(2, nodes-1)) // the size of a broadcast
+		add(midwork.AfterSave, crash.Rate, 2)
+		add(midwork.BeforeRequest, crash.Rate, max(2, nodes-1)) // the size of a broadcast
+		if s.offersAllPoints {
+			add(midwork.AfterRequest, 0, 1)
+			add(midwork.AfterReply, 0, 1)
+		}
 	}
 }
 
@@ -78,7 +95,7 @@ func drawNumber(r *rand.Rand, mean int) int {
 // pointNumber returns the number of the crash point that the step sets, or 0 if it doesn't set one.
 func (s *Step) pointNumber() int {
 	n, err := strconv.Atoi(s.Arg)
-	if err != nil || s.Kind != Act || s.Method != midwork.AfterSave && s.Method != midwork.BeforeRequest {
+	if err != nil || s.Kind != Act || points[s.Method] == nil {
 		return 0
 	}
 	return max(n, 0)
@@ -87,10 +104,7 @@ func (s *Step) pointNumber() int {
 // set sets the step's crash point, replacing an earlier one.
 func (c *crasher) set(step *Step) {
 	c.clear()
-	at := labrpc.AfterSave(step.pointNumber())
-	if step.Method == midwork.BeforeRequest {
-		at = labrpc.BeforeRequest("", step.pointNumber())
-	}
+	at := points[step.Method](step.pointNumber())
 	p := new(point)
 	p.Point = midwork.CrashAt(c.net, step.To, at, func() {
 		p.isReached = true

@@ -2,11 +2,13 @@
 // crashes a node in the middle of its work.
 package midwork
 
-// The names of the actions that set a crash point. Their argument is the number of the save or request, counted from 1
+// The names of the actions that set a crash point. Their argument is the number of the save or message, counted from 1
 // since the action. Saved schedules contain these names.
 const (
 	AfterSave     = "crash after save"
 	BeforeRequest = "crash before request"
+	AfterRequest  = "crash after request"
+	AfterReply    = "crash after reply"
 )
 
 // CrashAt is like Network.CrashAt, but is for a scheduler, which runs in the network's dispatcher and can't wait for it.
