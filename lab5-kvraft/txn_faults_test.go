@@ -45,13 +45,16 @@ func TestClientCrashes5T(t *testing.T) {
 func TestCutOff5T(t *testing.T) {
 	const hop = txntest.Hop
 	runTxns(t, txntest.Setup{Clients: 4}, func(c *txntest.Cluster) {
-		hops := min(24, c.Do(4, interruptedTxn)/hop+1)
+		hops := c.Do(4, interruptedTxn).Round(hop)/hop + 1
+		moments := min(hops, 12) // a slow design's are spread over its transaction
 		for _, node := range []labrpc.NodeID{4, 0, 1, 2} {
-			for i := range 2 * hops { // each moment twice
+			for i := range 2 * moments { // each moment twice
+				first, next := i/2*hops/moments, (i/2+1)*hops/moments
+				moment := first + time.Duration(c.Rand().Int64N(int64(next-first)))
 				c.Sleep(time.Second)
 				c.BeginRound()
 				c.Begin(4, interruptedTxn)
-				c.Sleep(i/2*hop + hop/2)
+				c.Sleep(moment*hop + hop/2)
 				c.CutOff(node)
 				end := c.Now() + txntest.Patience + time.Second
 				if rivals := beginRivalTxns(c); node == 4 {
