@@ -125,12 +125,17 @@ func scriptedGrader() {
 	}))
 }
 
-// toyCourseIn returns the toy course, or a copy of it, in a folder. Scripts don't compile the grader, so the only edit of
-// labs.go that takes effect is adding TestAdded0A.
+// toyCourseIn returns the toy course, or a copy of it, in a folder. Scripts don't compile the grader, so only two edits of
+// labs.go take effect: adding TestAdded0A, and adding the bonus part 0T.
 func toyCourseIn(root string) *runner.Course {
 	labs := markstest.Toys()
-	if table, _ := os.ReadFile(filepath.Join(root, "grader", "labs.go")); strings.Contains(string(table), "TestAdded0A") {
+	table, _ := os.ReadFile(filepath.Join(root, "grader", "labs.go"))
+	if strings.Contains(string(table), "TestAdded0A") {
 		labs[0].Parts[0].Tests = append(labs[0].Parts[0].Tests, marks.Test{Name: "TestAdded0A", Points: 1})
+	}
+	if strings.Contains(string(table), "TestAdded0T") {
+		added := marks.Part{Name: "0T", Bonus: true, Tests: []marks.Test{{Name: "TestAdded0T", Points: 1}}}
+		labs[0].Parts = append(labs[0].Parts, added)
 	}
 	return &runner.Course{Root: root, Labs: labs, Main: "toycourse/sim"}
 }
