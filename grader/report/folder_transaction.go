@@ -15,6 +15,9 @@ func (r *Report) WriteWithin(change *journal.Change, grades []*marks.Grade) erro
 	if err := CheckFeedbackFolder(r.Out); err != nil {
 		return err
 	}
+	if err := keepAddedFiles(change); err != nil {
+		return err
+	}
 	paths := ClassFiles()
 	if !r.Opened {
 		paths = append(paths, review.ReferenceFile)

@@ -46,6 +46,7 @@ type eraser struct {
 
 	otherPaths []string // the absolute paths that the reports used before a move or copy
 	missing    []string // the places that the reports name, but that don't exist
+	unread     []string // why lists that exist couldn't be read; each reason names its file
 	spared     []sparedWork
 	denied     []error // the permissions that the erasures need, but this account lacks
 }
@@ -213,7 +214,8 @@ func (f *eraser) addLists(reports []*storedReport) {
 			find := func() []people.Row {
 				list, err := people.Read(path)
 				if err != nil {
-					return nil // there is none, or it is no longer there
+					f.noteIfUnread(path, err)
+					return nil
 				}
 				return list.RowsOf(r.student, f.person)
 			}

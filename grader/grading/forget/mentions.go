@@ -19,12 +19,13 @@ import (
 )
 
 // remainingFiles returns the text files that still mention the student. It searches the folder with the reports, and
-// the paths from which their submissions were read.
+// the paths from which their submissions and lists were read.
 func (f *eraser) remainingFiles(reports []*storedReport) (files []string) {
 	dirs := []string{f.In}
 	for _, r := range reports {
 		if r.state != nil {
 			dirs = append(dirs, r.state.Paths...)
+			dirs = append(dirs, r.state.Roster, r.state.Extensions) // stray quotation marks can hide a row in a cell
 		}
 	}
 	var text bytes.Buffer

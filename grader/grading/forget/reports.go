@@ -332,7 +332,7 @@ func (r *storedReport) rewrite(course *runner.Course, f *eraser) error {
 	return journal.Run(r.dir, grading.CanRebuild, func(change *journal.Change) error {
 		change.Delete(grading.DiffFile)
 		for _, g := range r.results {
-			for _, folder := range []string{"staff", record.CorrectedFolder, record.BeforeFolder} {
+			for _, folder := range []string{"staff", "students", record.CorrectedFolder, record.BeforeFolder} {
 				change.Delete(filepath.Join(folder, g.Slug))
 			}
 		}

@@ -1,12 +1,15 @@
 package forget
 
 import (
+	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	"distlabs/grader/internal/disk"
 	"distlabs/grader/internal/format"
 	"distlabs/grader/internal/locate"
+	"distlabs/grader/people"
 )
 
 // restrictToOwnPaths hides the paths that didn't move with a report from the later steps, because they may belong to the
@@ -48,6 +51,13 @@ func (f *eraser) noteIfMissing(path string) {
 	}
 }
 
+// noteIfUnread notes a list that couldn't be read, unless it is missing or empty.
+func (f *eraser) noteIfUnread(path string, err error) {
+	if disk.Exists(path) && !errors.Is(err, people.ErrEmpty) {
+		f.unread = append(f.unread, strings.ReplaceAll(err.Error(), path, locate.Short(path)))
+	}
+}
+
 // printUnreached names the places that the staff have to check themselves.
 func (f *eraser) printUnreached() {
 	for _, path := range slices.Compact(slices.Sorted(slices.Values(f.otherPaths))) {
@@ -59,6 +69,9 @@ func (f *eraser) printUnreached() {
 	for _, path := range slices.Compact(slices.Sorted(slices.Values(f.missing))) {
 		fmt.Printf("not found: %s. If it has moved, delete any data about the student there yourself\n",
 			format.Plain(locate.Short(path)))
+	}
+	for _, why := range slices.Compact(slices.Sorted(slices.Values(f.unread))) {
+		fmt.Printf("not read: %s. Delete any rows about the student in this list yourself\n", format.Plain(why))
 	}
 	f.printSpared()
 }
