@@ -5,19 +5,23 @@ import (
 	"encoding/csv"
 	"io"
 	"math"
+	"slices"
 	"strconv"
 
 	"distlabs/grader/internal/format"
 )
 
+// identifiers are the headings of the columns that identify a student, besides the first column.
+var identifiers = []string{"name", "sid", "login", "email", "canvas_id"}
+
 // Write writes the rows as CSV. The cell of a value that is not known is empty. The columns with identifiers use the
-// same headings as a roster.
-func Write(w io.Writer, labs []Lab, rows []*Row) error {
+// same headings as a roster. The added columns come last.
+func Write(w io.Writer, labs []Lab, rows []*Row, added Added) error {
 	head := []string{"student", "percent"}
 	for _, lab := range labs {
 		head = append(head, lab.Dir, lab.Dir+" max")
 	}
-	table := [][]string{append(head, "notes", "name", "sid", "login", "email", "canvas_id")}
+	table := [][]string{slices.Concat(head, []string{"notes"}, identifiers)}
 	for _, row := range rows {
 		cells := []string{format.Cell(row.Student), ""}
 		if row.Grade != nil {
@@ -36,7 +40,7 @@ func Write(w io.Writer, labs []Lab, rows []*Row) error {
 		}
 		table = append(table, cells)
 	}
-	return csv.NewWriter(w).WriteAll(table)
+	return csv.NewWriter(w).WriteAll(added.appendTo(table))
 }
 
 // IsOutput reports whether a file's text begins like one that [Write] has written.

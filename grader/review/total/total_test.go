@@ -18,7 +18,7 @@ func gradesOf(t *testing.T, o Options, first, second []review.Standing) (rows []
 		{Dir: "lab2", Share: 25, Reports: []Report{{Dir: "two", Max: 10, Students: second}}},
 	}
 	var text strings.Builder
-	require.NoError(t, Write(&text, labs, Rows(labs, o)))
+	require.NoError(t, Write(&text, labs, Rows(labs, o), Added{}))
 	for line := range strings.Lines(text.String()) {
 		cells := strings.Split(line, ",")
 		rows = append(rows, strings.Join([]string{cells[0], cells[1], cells[2], cells[4]}, ","))
