@@ -4,6 +4,8 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"distlabs/grader/people"
 )
 
 // These parts of a report's folder matter when it is changed.
@@ -12,7 +14,7 @@ const (
 	Draft = "_draft"
 
 	// Lists holds copies of the roster and the extensions file. Reports of earlier versions lack it.
-	Lists = "_lists"
+	Lists = people.CopiesFolder
 
 	// RegradeClaim exists until the regrade that writes the report has finished.
 	RegradeClaim = "_regrade.json"

@@ -54,6 +54,20 @@ func TestWorksheets(t *testing.T) {
 		"groups of other lists are no groups of Moodle")
 }
 
+func TestMarkersAreNotDates(t *testing.T) {
+	for between, want := range map[string]string{
+		"Marker 1,Marker 2,Marker 3":       "",
+		"Ryhmä,Arvioija 1,Arvioija 2":      "",
+		"Alkaa,Määräaika,Päättyy,Marker 1": "b",
+	} {
+		cells := "a,b,c,d"[:2*strings.Count(between, ",")+1]
+		list, err := Read(write(t, "Identifier,Full name,Status,"+between+",Grade,Last modified (grade)\n"+
+			"Participant 81,Ada,No submission,"+cells+",,-\n"))
+		require.NoError(t, err)
+		require.Equal(t, want, list.Rows[0].Due, between)
+	}
+}
+
 // An extension in the status of a worksheet is read in the course's time zone. A date that cannot be read is an
 // error, and other statuses contain no date.
 func TestExtensionsInAWorksheet(t *testing.T) {

@@ -32,7 +32,7 @@ func ReadSalt(root string) (string, error) {
 	if err != nil {
 		return "", fmt.Errorf("read the salt: %w", err)
 	}
-	salt := strings.TrimSpace(string(disk.DecodeAny(text)))
+	salt := strings.TrimSpace(string(disk.DecodeAny(disk.MarkStored(text))))
 	if salt == "" {
 		return "", fmt.Errorf("%s is empty: restore it, or remove it and generate a new salt with grader init", path)
 	}

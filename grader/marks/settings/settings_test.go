@@ -111,7 +111,7 @@ func TestFileAsEditorsSaveIt(t *testing.T) {
 	texts := []string{
 		in(unicode.UTF8BOM),
 		in(unicode.UTF16(unicode.LittleEndian, unicode.UseBOM)),
-		in(unicode.UTF16(unicode.BigEndian, unicode.IgnoreBOM)),
+		in(unicode.UTF16(unicode.BigEndian, unicode.UseBOM)),
 		in(charmap.Windows1252),
 		"---\n" + sample + "\t\n\t# the end\n---\n",
 	}
