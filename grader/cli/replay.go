@@ -193,7 +193,7 @@ func (r *replayCommand) config() marks.RunConfig {
 
 // keep replaces the output folder with a copy of runDir, to which the run wrote its files.
 func (r *replayCommand) keep(runDir string) error {
-	if err := os.RemoveAll(r.Out); err != nil {
+	if err := errors.Join(os.RemoveAll(r.Out), disk.MkdirAll(r.Out)); err != nil {
 		return err
 	}
 	copyErr := os.CopyFS(r.Out, os.DirFS(runDir))

@@ -4,9 +4,11 @@ import (
 	"archive/zip"
 	"cmp"
 	"context"
+	"fmt"
 	"io"
 	"io/fs"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"regexp"
 	"strings"
@@ -60,6 +62,12 @@ func runScripts(t *testing.T, dir string, prepare func(*testscript.Env) error) {
 				return err
 			}
 			return prepare(e)
+		},
+		Condition: func(name string) (bool, error) {
+			if name != "acl" {
+				return false, fmt.Errorf("unknown condition %q", name)
+			}
+			return exec.Command("setfacl", "-m", "d:u:1:rwx", t.TempDir()).Run() == nil, nil
 		},
 		Cmds: map[string]func(*testscript.TestScript, bool, []string){
 			"append":      appendFile,

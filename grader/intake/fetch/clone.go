@@ -170,11 +170,11 @@ func (u *update) create(ctx context.Context, isDamaged bool) (err error) {
 		return err
 	}
 	work := filepath.Join(u.scratch(), rand.Text()) // an earlier fetch's git may still be cloning
-	if err := disk.MkdirAll(work); err != nil {
+	fresh := clone{dir: filepath.Join(work, "new"), url: u.url}
+	if err := disk.MkdirAll(fresh.dir); err != nil { // under a default ACL, git would open it to every account
 		return err
 	}
 	defer func() { err = errors.Join(err, disk.RemoveAll(work)) }()
-	fresh := clone{dir: filepath.Join(work, "new"), url: u.url}
 	_, err = u.connect(ctx, gitCommand, "-C", work, "clone", "--quiet", "--no-local", "--no-checkout", "--template=",
 		"--origin=origin", "--", u.url, fresh.dir)
 	if err != nil {
