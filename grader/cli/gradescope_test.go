@@ -11,6 +11,7 @@ import (
 	"runtime"
 	"strings"
 	"testing"
+	"text/template"
 
 	"github.com/stretchr/testify/require"
 
@@ -41,11 +42,6 @@ func TestCostlyAutograderGradesASubmission(t *testing.T) {
 			require.NotContains(t, name, "hidden")
 		}
 	}
-	// In a container, setup.sh installs the grader's version of Go in this folder. Here, it may hold another one.
-	const installedGo = "/usr/local/go"
-	require.Contains(t, string(files["env.sh"]), installedGo)
-	goRoot := strings.TrimSpace(output(t, course.Root, "go", "env", "GOROOT"))
-	files["env.sh"] = bytes.ReplaceAll(files["env.sh"], []byte(installedGo), []byte(goRoot))
 	root := t.TempDir()
 	unzip(t, files, filepath.Join(root, "source"))
 
@@ -87,6 +83,40 @@ func TestCostlyAutograderGradesASubmission(t *testing.T) {
 	require.Regexp(t, `sandbox: |no sandbox other than the container`, result.Output)
 	require.Contains(t, result.Output, "Each test runs once")
 	require.NotContains(t, string(text), root)
+}
+
+// setup.sh installs Go in the autograder's folder if the computer has another version. Stand-ins replace all programs that
+// would use the network or change the computer.
+func TestSetupInstallsItsOwnGo(t *testing.T) {
+	if runtime.GOOS != "linux" {
+		t.Skip("Gradescope's containers are Linux")
+	}
+	root := t.TempDir()
+	programs := map[string]string{
+		"bin/apt-get":        "true",
+		"bin/curl":           `tar -cz -C "$AUTOGRADER/download" go`,
+		"bin/go":             "echo go1.1",
+		"system/go/bin/go":   "echo go1.1",
+		"download/go/bin/go": "echo go1.99",
+		"source/grader":      `go env GOVERSION >"$AUTOGRADER/used"`,
+	}
+	files := map[string][]byte{"source/course/lab/stub.go": nil}
+	for name, command := range programs {
+		files[name] = []byte("#!/bin/sh\n" + command + "\n")
+	}
+	for _, name := range []string{"setup.sh", "env.sh"} {
+		var text bytes.Buffer
+		script := template.Must(template.ParseFS(autograderFiles, "autograder/"+name))
+		require.NoError(t, script.Execute(&text, map[string]any{"Go": "go1.99", "Lab": "lab", "Labs": []string{"lab"}}))
+		files["source/"+name] = bytes.ReplaceAll(text.Bytes(), []byte("/usr/local"), []byte("${AUTOGRADER}/system"))
+	}
+	unzip(t, files, root)
+	setup := exec.Command("bash", filepath.Join(root, "source", "setup.sh"))
+	setup.Env = append(os.Environ(), "AUTOGRADER="+root, "PATH="+filepath.Join(root, "bin")+":"+os.Getenv("PATH"))
+	out, err := setup.CombinedOutput()
+	require.NoError(t, err, string(out))
+	require.Equal(t, "go1.99\n", runnertest.ReadText(t, filepath.Join(root, "used")))
+	require.Contains(t, runnertest.ReadText(t, filepath.Join(root, "system/go/bin/go")), "go1.1")
 }
 
 // unzip writes files to a .zip as the command does, and unpacks it as Gradescope does.

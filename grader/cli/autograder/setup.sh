@@ -15,8 +15,10 @@ if [ ${#missing[@]} -gt 0 ]; then
 	DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends "${missing[@]}"
 fi
 if [ "$(go env GOVERSION 2>/dev/null)" != "{{.Go}}" ]; then
-	rm -rf /usr/local/go
-	curl -fsSL "https://go.dev/dl/{{.Go}}.linux-amd64.tar.gz" | tar -xz -C /usr/local
+	rm -rf "$own_go" "$own_go.new"
+	mkdir -p "$own_go.new"
+	curl -fsSL "https://go.dev/dl/{{.Go}}.linux-amd64.tar.gz" | tar -xz -C "$own_go.new" --strip-components=1
+	mv "$own_go.new" "$own_go"
 fi
 
 cd "$AUTOGRADER/source/course"
