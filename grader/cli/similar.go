@@ -38,9 +38,10 @@ func (*similarCommand) Help() string {
 
 // similarTools maps each checker to its command, which runs in the output folder. MOSS does not support Go, and
 // reads it as C. Without -m, it would ignore code that more than ten submissions share, such as copies of our solution.
+// Without -n, it would show only the 250 closest pairs, and 23 such copies make more than that.
 var similarTools = map[string]string{
 	"jplag": "java -jar jplag.jar -l go -bc base submissions",
-	"moss":  "moss -l c -m 1000000 -d $(find base -name '*.go' | sed 's/^/-b /') submissions/*/*.go",
+	"moss":  "moss -l c -m 1000000 -n 1000000 -d $(find base -name '*.go' | sed 's/^/-b /') submissions/*/*.go",
 }
 
 // Run writes the folders and prints the command.
