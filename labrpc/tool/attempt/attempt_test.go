@@ -249,3 +249,25 @@ func (n *Node) Recover() int {
 		require.Equal(t, Unknown, w.Parts()["6B"].State, "after a syntax error")
 	}
 }
+
+func TestOwnHandlersDoNotStartALaterPart(t *testing.T) {
+	stubs := map[string][]byte{"lab6-chain/chain.go": []byte(`package chain
+
+type Server struct{}
+
+func NewServer() any {
+	// Your code here (6A).
+	return nil
+}
+
+func (s *Server) Reconfigure() {
+	// Your code here (6B).
+}
+`)}
+	files := edited(t, stubs, map[string]string{
+		"NewServer":           "go build().loop()",
+		"lab6-chain/chain.go": "func build() *Server { return &Server{} }\nfunc (s *Server) loop() {}",
+		"lab6-chain/put.go":   "type PutArgs struct{}\nfunc (s *Server) Put(args *PutArgs) { s.loop() }",
+	})
+	require.Equal(t, "6A", touched(Work{Lab: "lab6-chain", Files: files, Stubs: stubs}))
+}

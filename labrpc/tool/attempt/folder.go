@@ -17,7 +17,7 @@ type folder struct {
 	hasStubs bool // false if the released stubs aren't at hand; stubs is then empty
 	marked   []marked
 	isMarked map[*declaration]bool
-	typePart map[string]string // the earliest part that marks a method of each type
+	typePart map[string]string // the earliest part that uses each type with marked methods
 
 	// partOf holds the earliest part whose code uses each declaration, or "" if that can't be seen. It omits the
 	// solution's declarations that nothing uses.
@@ -129,11 +129,14 @@ func listedPart(table []course.Stubs, name string) string {
 // divide assigns the declarations to the parts whose functions use them. A declaration that nothing uses, such as an
 // extra handler or an unfinished helper, goes with its receiver's type, or else with its file.
 func (f *folder) divide() {
-	for _, m := range f.marked {
-		if m.written != nil {
-			f.assign(m.written, m.parts[0])
+	f.assignMarked()
+	// A type can begin before its first marked method, if students design the earlier part's handlers themselves.
+	for name := range f.typePart {
+		if part, isUsed := f.partOf[f.program.find(name)]; isUsed {
+			keepEarliest(f.typePart, name, part)
 		}
 	}
+	f.assignMarked()
 	isCopied := f.filesFromSolution()
 	byReceiver := func(d *declaration) (string, bool) {
 		part, ok := f.partOf[f.program.find(d.receiver)]
@@ -154,6 +157,17 @@ func (f *folder) divide() {
 			if part, ok := choose(d); ok {
 				f.assign(d, part)
 			}
+		}
+	}
+}
+
+// assignMarked starts over, and assigns only the marked functions and what they use.
+func (f *folder) assignMarked() {
+	clear(f.partOf)
+	clear(f.followed)
+	for _, m := range f.marked {
+		if m.written != nil {
+			f.assign(m.written, m.parts[0])
 		}
 	}
 }
