@@ -11,7 +11,7 @@ import (
 
 // runRecipe runs the shell block below a heading in the manual. Any further arguments are texts in the
 // block, each followed by its replacement. If the shell isn't installed, it uses sh.
-func runRecipe(ts *testscript.TestScript, _ bool, args []string) {
+func runRecipe(ts *testscript.TestScript, mustFail bool, args []string) {
 	shell, heading := args[0], args[1]
 	var page []byte
 	for _, name := range []string{"git.md", "releases.md", "adapting.md"} {
@@ -33,5 +33,9 @@ func runRecipe(ts *testscript.TestScript, _ bool, args []string) {
 	if _, err := exec.LookPath(shell); err != nil {
 		shell = "sh"
 	}
-	ts.Check(ts.Exec(shell, "recipe.sh"))
+	if err := ts.Exec(shell, "recipe.sh"); !mustFail {
+		ts.Check(err)
+	} else if err == nil {
+		ts.Fatalf("the recipe succeeded")
+	}
 }

@@ -27,7 +27,7 @@ type releaseCommand struct {
 	Out     string   `short:"o" default:"out/release" placeholder:"DIR" help:"The output folder. A .tar.gz is written next to it."`
 	Branch  string   `default:"student" placeholder:"BRANCH" help:"The branch that students merge. Leave it empty for none."`
 	Trial   bool     `help:"Write only the folder and the archive, not the branch."`
-	Undo    bool     `help:"Remove the last release, with its folder and archive, unless it was pushed."`
+	Undo    bool     `help:"Remove the last release, with its folder and archive, unless it was published."`
 }
 
 func (*releaseCommand) Help() string {
@@ -116,6 +116,9 @@ func (r *releaseCommand) Run(ctx context.Context, course *runner.Course) error {
 	if !grows {
 		return nil
 	}
+	if err := repo.AllowSolutions(ctx, r.Branch, r.Handout); err != nil {
+		return err
+	}
 	grown, err := made.Grow(ctx, repo, r.Branch, from)
 	if err != nil {
 		return err
@@ -174,11 +177,18 @@ func (r *releaseCommand) undo(ctx context.Context, repo *release.Repository) err
 	if err := release.CheckReplaceable(r.Out); err != nil {
 		return err
 	}
-	last, err := repo.Undo(ctx, r.Branch)
+	undone, err := repo.Undo(ctx, r.Branch)
 	if err != nil {
 		return err
 	}
-	fmt.Printf("branch %s: removed %.12s; to restore it: git branch -f %[1]s %.12[2]s\n", r.Branch, last.Hash)
+	fmt.Printf("branch %s: removed %.12s; to restore it: git branch -f %[1]s %.12[2]s\n", r.Branch, undone.Commit.Hash)
+	for _, remote := range undone.Backups {
+		refspec := r.Branch
+		if undone.IsFirst {
+			refspec = ":" + r.Branch
+		}
+		fmt.Printf("to remove it from %s too: git push --force-with-lease %[1]s %s\n", remote, refspec)
+	}
 	if err := release.RemoveFolder(r.Out, os.Stdout); err != nil {
 		return err
 	}

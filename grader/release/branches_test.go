@@ -242,7 +242,7 @@ func TestUndoARelease(t *testing.T) {
 	second := c.grow(Options{})
 	undone, err := c.Undo(t.Context(), "student")
 	require.NoError(t, err)
-	require.Equal(t, second.Commit, undone)
+	require.Equal(t, second.Commit, undone.Commit)
 	require.Equal(t, first.Commit.Hash, c.do("rev-parse", "student"))
 	require.False(t, c.growNext(one).New)
 
@@ -258,6 +258,41 @@ func TestUndoARelease(t *testing.T) {
 	require.Empty(t, c.do("branch", "--list", "student"))
 	_, err = c.Undo(t.Context(), "student")
 	require.ErrorContains(t, err, "no branch student")
+}
+
+func TestUndoAfterABackup(t *testing.T) {
+	c := newCheckout(t)
+	c.addRemote("origin")
+	students := c.addRemote("students")
+	one := Options{Labs: []string{"lab1-toy"}}
+	first := c.growNext(one)
+	c.growNext(Options{})
+	c.do("push", "-q", "origin", "main", "student")
+	for _, isFirst := range []bool{false, true} {
+		undone, err := c.Undo(t.Context(), "student")
+		require.NoError(t, err)
+		require.Equal(t, []string{"origin"}, undone.Backups)
+		require.Equal(t, !isFirst, c.HasReleased(t.Context(), "student", "lab1-toy"))
+		require.False(t, c.HasReleased(t.Context(), "student", "lab2-shop"))
+	}
+	require.Equal(t, first, c.growNext(one), "the backup doesn't bring the second release back")
+
+	c.do("push", "-q", students, "student:main") // like a colleague's push, this leaves no trace here
+	_, err := c.Undo(t.Context(), "student")
+	require.ErrorContains(t, err, "published to students/main")
+}
+
+func TestACloneContinuesTheSharedReleases(t *testing.T) {
+	c := newCheckout(t)
+	first := c.growNext(Options{Labs: []string{"lab1-toy"}, Reference: []string{"lab1-toy"}})
+	colleague := &checkout{Course: c.Course, Repository: &Repository{Dir: t.TempDir()}, t: t, head: c.head}
+	colleague.do("clone", "-q", c.Repository.Dir, ".")
+	require.False(t, colleague.growNext(Options{Labs: []string{"lab1-toy"}}).New)
+	require.Equal(t, first.Commit.Hash, colleague.do("rev-parse", "student"))
+
+	second := c.growNext(Options{})
+	colleague.do("fetch", "-q")
+	require.Equal(t, second.Commit, colleague.growNext(Options{Labs: []string{"lab1-toy"}}).Commit)
 }
 
 // A release adds what was requested, and withdraws no lab or part.

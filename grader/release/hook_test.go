@@ -1,9 +1,11 @@
 package release
 
 import (
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -69,8 +71,129 @@ func TestHooksElsewhereMustCallOurs(t *testing.T) {
 	c.addRemote("students")
 	c.grow(Options{})
 	require.ErrorContains(t, c.GuardPushes(t.Context()), callOfHook)
-	require.NoError(t, os.WriteFile(filepath.Join(hooks, "pre-push"), []byte("#!/bin/sh\n"+callOfHook+"\n"), 0o755))
+	const likeLFS = "cat >>seen\n"
+	require.NoError(t, os.WriteFile(filepath.Join(hooks, "pre-push"), []byte("#!/bin/sh\n"+likeLFS+plainCall+"\n"), 0o755))
+	require.ErrorContains(t, c.GuardPushes(t.Context()), callOfHook)
+	require.NoError(t, os.WriteFile(filepath.Join(hooks, "pre-push"), []byte("#!/bin/sh\n"+callOfHook+"\n"+likeLFS), 0o755))
 	require.NoError(t, c.GuardPushes(t.Context()))
 	require.False(t, c.pushes("students", "main"))
 	require.True(t, c.pushes("students", "student:main"))
+	require.Regexp(t, `^refs/heads/student .*\n$`, c.read("seen"))
+}
+
+func (c *checkout) read(name string) string {
+	text, err := os.ReadFile(filepath.Join(c.Repository.Dir, name))
+	require.NoError(c.t, err)
+	return string(text)
+}
+
+// guarded returns a checkout with the hook, and the URL of its remote students.
+func guarded(t *testing.T) (c *checkout, students string) {
+	t.Setenv("GIT_CONFIG_GLOBAL", os.DevNull)
+	c = newCheckout(t)
+	students = c.addRemote("students")
+	require.NoError(t, c.GuardPushes(t.Context()))
+	return c, students
+}
+
+func TestTheHookIgnoresOptionsForPatterns(t *testing.T) {
+	c, _ := guarded(t)
+	c.grow(Options{})
+	t.Setenv("GIT_LITERAL_PATHSPECS", "1")
+	require.False(t, c.pushes("students", "main"))
+	require.True(t, c.pushes("students", "student:main"))
+}
+
+func TestTheHookGuardsASecondWorktree(t *testing.T) {
+	c, _ := guarded(t)
+	c.do("config", "core.hooksPath", ".git/hooks")
+	require.NoError(t, c.GuardPushes(t.Context()))
+	second := &checkout{Repository: &Repository{Dir: t.TempDir()}, t: t}
+	c.do("worktree", "add", "-q", "-b", "next", second.Repository.Dir)
+	require.False(t, second.pushes("students", "next:main"))
+}
+
+func TestOtherRemotesMustBePrivate(t *testing.T) {
+	c, students := guarded(t)
+	require.True(t, c.pushes(c.addRemote("updates"), "main"))
+	url := c.addRemote("backup")
+	require.False(t, c.pushes("backup", "main"))
+	require.False(t, c.pushes(url, "main"))
+	c.do("config", privateRemotes, "backup")
+	require.True(t, c.pushes("backup", "main"))
+	c.do("config", privateRemotes, "students")
+	require.True(t, c.pushes(url, "main:more"), "it already has the solutions")
+	theirs := c.do("-C", url, "commit-tree", "-p", "main", "-m", "a colleague's", "main^{tree}")
+	c.do("-C", url, "update-ref", "refs/heads/main", theirs)
+	c.do("-C", url, "update-ref", "-d", "refs/heads/more")
+	require.True(t, c.pushes("backup", "main:more"), "it had them at our last push")
+	c.do("remote", "set-url", "backup", c.addRemote("empty"))
+	require.False(t, c.pushes("backup", "main"))
+
+	c.do("push", "-q", "--no-verify", "students", "main")
+	c.do("remote", "add", "origin", students+"/")
+	for _, spelling := range []string{"students", "origin", students + "//", "file://" + students, students + "/refs/.."} {
+		require.False(t, c.pushes(spelling, "main:more"), spelling)
+	}
+}
+
+// The test calls the hook as git would, so it needs no server.
+func TestSpellingsOfTheStudentsURL(t *testing.T) {
+	c, _ := guarded(t)
+	c.do("remote", "set-url", "students", "git@host.invalid:ds/labs.git")
+	for url, isTheirs := range map[string]bool{
+		"https://ta:secret@Host.invalid/DS/labs/": true,
+		"ssh://git@host.invalid:2222/ds/labs.git": true,
+		"host.invalid:/ds/labs.git/":              true,
+		"git@host.invalid:ds/labs-staff.git":      false,
+		"git@other.invalid:ds/labs.git":           false,
+	} {
+		hook := exec.Command("sh", ".git/hooks/pre-push", "origin", url)
+		hook.Dir = c.Repository.Dir
+		hook.Stdin = strings.NewReader("refs/heads/main " + c.head.Hash + " refs/heads/main 0000\n")
+		require.Equal(t, isTheirs, hook.Run() != nil, url)
+	}
+}
+
+func TestAnOldHookIsReplaced(t *testing.T) {
+	require.Equal(t, prePush, withGuardFirst(firstPrePush))
+	c, _ := guarded(t)
+	c.grow(Options{})
+	t.Setenv("GIT_LITERAL_PATHSPECS", "1")
+	for i, old := range []string{
+		firstPrePush + "cat >seen\n",
+		strings.Replace(firstPrePush, "refs=", "cat >seen\nrefs=", 1),
+		strings.Replace(firstPrePush, "\tfor commit", "\techo \"$refs\" >seen\n\tfor commit", 1),
+		strings.Replace(prePush, "\n", "\ncat >seen\n", 1),
+	} {
+		require.NoError(t, disk.WriteAll(c.Repository.Dir, Tree{".git/hooks/pre-push": []byte(old), "seen": nil}))
+		require.NoError(t, c.GuardPushes(t.Context()))
+		hook := c.read(".git/hooks/pre-push")
+		require.Equal(t, hook, withGuardFirst(hook))
+		require.False(t, c.pushes("students", "main"), i)
+		require.True(t, c.pushes("students", fmt.Sprint("student:copy", i)), i)
+		require.Contains(t, c.read("seen"), "refs/heads/student ", i)
+	}
+}
+
+func TestANewRepositoryGetsNoOldSolution(t *testing.T) {
+	c, _ := guarded(t)
+	labs := []string{"lab1-toy"}
+	handOut := func() {
+		require.NoError(t, c.AllowSolutions(t.Context(), "student", labs))
+		c.growNext(Options{Labs: labs, Reference: labs})
+	}
+	handOut()
+	c.growNext(Options{Labs: []string{"lab2-shop"}})
+	require.True(t, c.pushes("students", "student~:refs/heads/main"), "a course may begin with a solution")
+	require.True(t, c.pushes("students", "student:extra"))
+
+	c.do("remote", "set-url", "students", c.addRemote("spring"))
+	for _, remote := range []string{"students", "spring"} {
+		require.False(t, c.pushes(remote, "student:main"))
+		require.False(t, c.pushes(remote, "student~:refs/heads/main"))
+	}
+	require.True(t, c.pushes(c.addRemote("origin"), "student"))
+	handOut()
+	require.True(t, c.pushes("students", "student:main"), "the same class may move to another server")
 }

@@ -4,37 +4,47 @@ import (
 	"context"
 	"regexp"
 	"slices"
+	"strings"
 )
 
 // madeFrom matches the line with the course's commit in the message of a release.
 var madeFrom = regexp.MustCompile(`(?m)^Made from ([0-9a-f]+)\.$`)
 
-// releaseRefs returns the places of a release branch. A new clone has only origin/BRANCH.
-func releaseRefs(branch string) []string {
-	return []string{"refs/heads/" + branch, "refs/remotes/origin/" + branch}
+// latest returns the last commit of a release branch, or "" if there is none. That is the one on origin/BRANCH if the local
+// branch is behind it or, as in a new clone, doesn't exist. Releases that were undone here don't count.
+func (g *Repository) latest(ctx context.Context, branch string) string {
+	local := g.resolve(ctx, "refs/heads/"+branch)
+	shared := g.resolve(ctx, "refs/remotes/origin/"+branch)
+	for undone := g.setting(ctx, undoneReleases); slices.Contains(undone, shared) && shared != ""; {
+		shared = g.resolve(ctx, shared+"^")
+	}
+	if shared == "" || shared == local {
+		return local
+	}
+	message, _ := g.git(ctx, nil, "log", "-1", "--format=%B", shared, "--")
+	if strings.Contains(message, marker) && (local == "" || g.isAncestor(ctx, local, shared)) {
+		return shared
+	}
+	return local
 }
 
 // LastSource returns the commit of the course from which the last release on a branch was made, or "" if there is none.
-// It also looks at origin/BRANCH, because a new clone has no local branch.
 func (g *Repository) LastSource(ctx context.Context, branch string) (string, error) {
-	for _, ref := range releaseRefs(branch) {
-		message, err := g.git(ctx, nil, "for-each-ref", "--format=%(contents)", ref)
-		if err != nil {
-			return "", err
-		}
-		if m := madeFrom.FindStringSubmatch(message); m != nil {
-			return m[1], nil
-		}
+	last := g.latest(ctx, branch)
+	if last == "" {
+		return "", ctx.Err()
 	}
-	return "", nil
+	message, err := g.git(ctx, nil, "log", "-1", "--format=%B", last, "--")
+	if m := madeFrom.FindStringSubmatch(message); m != nil {
+		return m[1], nil
+	}
+	return "", err
 }
 
-// HasReleased reports whether the last release on a branch, or on origin/BRANCH, includes the lab in the folder dir.
+// HasReleased reports whether the last release on a branch includes the folder dir.
 func (g *Repository) HasReleased(ctx context.Context, branch, dir string) bool {
-	return slices.ContainsFunc(releaseRefs(branch), func(ref string) bool {
-		_, err := g.git(ctx, nil, "cat-file", "-e", ref+":"+dir)
-		return err == nil
-	})
+	last := g.latest(ctx, branch)
+	return last != "" && g.resolve(ctx, last+":"+dir) != ""
 }
 
 // Describe returns the commit that is checked out, with -dirty if files have uncommitted changes.
