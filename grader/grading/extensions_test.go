@@ -3,6 +3,7 @@ package grading
 import (
 	"fmt"
 	"math/rand/v2"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -198,6 +199,7 @@ func TestARefusedExtensionChangesNoFinalGrade(t *testing.T) {
 		}
 		random.Shuffle(len(rows), func(i, k int) { rows[i], rows[k] = rows[k], rows[i] })
 
+		o.out = filepath.Join(o.TempDir(), "out") // in the same report, a shorter extension would hold the grade
 		o.extensions = clean
 		o.gradeClass(roster, "2021-03-01")
 		want := o.finalPoints()
@@ -271,6 +273,7 @@ func TestFollowingTheAdviceOnExtensionsGivesFinalGrades(t *testing.T) {
 			after:  []int{10, 10, 10},
 		},
 	} {
+		o.out = filepath.Join(o.TempDir(), "out")
 		o.extensions = tc.file
 		o.gradeClass(roster, "2021-03-01")
 		require.Equal(t, tc.before, o.finalPoints(), tc.file)

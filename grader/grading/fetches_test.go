@@ -269,7 +269,7 @@ func TestOutcomesWithFetches(t *testing.T) {
 			failing := strings.Replace(stub("counter.go"), "Add adds n.", "TestCountsUp0A TestCountsForTwo0A", 1)
 			stubs := [2]string{stub("greet.go"), failing}
 			t.on(2).push(t.commit(serverCommit{files: stubs, at: time.Now()}))
-			t.on(3).expect(2, commits.Rewritten)
+			t.on(3).expect(10)
 		},
 		"a push is forced during an outage": func(t *term) {
 			t.on(-2).pushFiles(ten)

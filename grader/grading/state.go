@@ -95,10 +95,11 @@ func (c *Class) keep(r *report.Report) State {
 	}
 }
 
-// RegradedCopies returns the folders of the reports that regrade has made from this one, and that still exist.
+// RegradedCopies returns the folders of the reports that regrade has made from this one, and that still exist. An
+// interrupted regrade doesn't count, because repeating it copies the decisions again.
 func (k *State) RegradedCopies() []string {
 	return slices.DeleteFunc(append(slices.Clone(k.EarlierRegrades), k.RegradedTo), func(dir string) bool {
-		if dir == "" || disk.Same(dir, k.Out) {
+		if dir == "" || disk.Same(dir, k.Out) || disk.Exists(filepath.Join(dir, RegradeClaim)) {
 			return true
 		}
 		other, err := read(dir)
