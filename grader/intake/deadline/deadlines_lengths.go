@@ -38,7 +38,8 @@ func (d *deadlineResolver) askAboutSums() {
 			continue
 		}
 		first, other := rows[0], rows[1]
-		problem := fmt.Sprintf("it is unclear whether its %q should be added to the %q on line %d", first.Deadline, other.Deadline, other.Line)
+		problem := fmt.Sprintf("it is unclear whether its %q should be added to the %q on line %d",
+			first.Deadline, other.Deadline, other.Line)
 		if other.file != first.file {
 			problem += " of the roster"
 		}
