@@ -29,13 +29,36 @@ func (r recording) args() []string {
 	return []string{"-test", r.test, "-recording", r.page, "-failure", r.headline, "-remark", r.remark}
 }
 
+// recordingOf returns the recording of a test, and the options of its run. Unless the student has asked for another run,
+// that is the one which failed last.
+func (s session) recordingOf(ctx context.Context, j job) (recording, runOptions, error) {
+	past := j.lab.pastFailure(s, j.test)
+	if past != nil && (j.seed != nil && *j.seed != past.seed || j.pauses && !past.hasPauses) {
+		past = nil
+	}
+	if past == nil {
+		s.printf("Running %s …\n", j.test)
+	} else {
+		j.seed = &past.seed
+		j.pauses = past.hasPauses
+		if past.isCurrent && past.isFinal {
+			r, err := past.recording(j.test, cannotBeReplayed)
+			return r, j.runOptions, err
+		}
+		s.printf("Running %s with seed %d, which failed last time …\n", j.test, past.seed)
+	}
+	r, err := j.record(ctx, past)
+	return r, j.runOptions, err
+}
+
 // A pastFailure is the last failure that another command has stored for a test.
 type pastFailure struct {
 	savedFailure
 	seed      uint64
 	hasPauses bool
-	headline  string // "" if the run has left no result
-	isCurrent bool   // the student's files haven't changed since
+	headline  string
+	isCurrent bool // the student's program hasn't changed since
+	isFinal   bool // a repetition can add nothing, as after a deadlock, a data race or a crash of the process
 }
 
 // pastFailure returns the last stored failure of a test, or nil.
@@ -54,8 +77,8 @@ func (l lab) pastFailure(s session, test string) *pastFailure {
 	if err != nil {
 		return nil
 	}
-	p := &pastFailure{savedFailure: savedFailure{file: path}, seed: t.Header.Seed}
-	p.isCurrent = !l.hasChangedSince(info.ModTime())
+	p := &pastFailure{savedFailure: savedFailure{file: path}, seed: t.Header.Seed, isFinal: true}
+	p.isCurrent = l.without == "" && !l.hasChangedSince(info.ModTime())
 	for _, e := range t.Events {
 		if place, _ := e.Pause(); place != "" {
 			p.hasPauses = true
@@ -66,6 +89,7 @@ func (l lab) pastFailure(s session, test string) *pastFailure {
 	}
 	if r, err := simtest.ReadResult(filepath.Join(dir, simtest.ResultFile)); err == nil && r.Failure != nil {
 		p.headline = r.Failure.Headline()
+		p.isFinal = !r.Failure.Repeatable() && !r.Failure.IsStall()
 	}
 	return p
 }
@@ -81,6 +105,15 @@ func (l lab) hasChangedSince(t time.Time) bool {
 	})
 }
 
+// cannotBeReplayed is the remark on a failure that no schedule can repeat.
+const cannotBeReplayed = "This failure can't be replayed, so you are seeing the recording of the run that failed."
+
+// recording returns the stored recording of the failure.
+func (p *pastFailure) recording(test, remark string) (recording, error) {
+	page, err := p.diagram()
+	return recording{page: page, test: test, headline: p.headline, remark: remark}, err
+}
+
 // record runs the test as lab test does, and returns the recording to play. That is the stored one of a past failure if
 // the same code and seed don't fail in the same way now. past may be nil.
 func (j job) record(ctx context.Context, past *pastFailure) (recording, error) {
@@ -89,12 +122,11 @@ func (j job) record(ctx context.Context, past *pastFailure) (recording, error) {
 		return recording{}, err
 	}
 	o.keepLive()
-	r := recording{page: filepath.Join(j.dir, simtest.HTMLFile), test: j.test, headline: o.headline}
 	if past != nil && past.isCurrent && !o.isLike(past) {
-		page, err := past.diagram()
 		const remark = "This failure didn't repeat, so you are seeing the recording of the run that failed."
-		return recording{page: page, test: j.test, headline: past.headline, remark: remark}, err
+		return past.recording(j.test, remark)
 	}
+	r := recording{page: filepath.Join(j.dir, simtest.HTMLFile), test: j.test, headline: o.headline}
 	switch {
 	case o.passed:
 		r.page, err = j.drawPass(ctx)
@@ -103,7 +135,7 @@ func (j job) record(ctx context.Context, past *pastFailure) (recording, error) {
 		r.test = o.best.Test
 		r.headline = o.best.Failure.Headline()
 	default:
-		r.remark = "This failure can't be replayed, so you are seeing the recording of the run that failed."
+		r.remark = cannotBeReplayed
 	}
 	if err == nil && !files.Exists(r.page) {
 		r.remark = "The test left no run to step through."
@@ -112,13 +144,9 @@ func (j job) record(ctx context.Context, past *pastFailure) (recording, error) {
 	return r, err
 }
 
-// isLike reports whether a run shows a past failure. A generated run may have been shortened since, and a crash has no
-// exact sentence to compare.
+// isLike reports whether a run shows a past failure. A generated run may have been shortened since.
 func (o *outcome) isLike(past *pastFailure) bool {
-	if o.passed || !files.Exists(filepath.Join(o.job.dir, simtest.HTMLFile)) {
-		return false
-	}
-	return !o.isRecorded || o.isGenerated() || !o.best.Failure.Repeatable() || o.best.Failure.Headline() == past.headline
+	return o.isRecorded && (o.isGenerated() || o.best.Failure.Headline() == past.headline)
 }
 
 // drawPass repeats the first run of a test that has passed, and returns the path of its diagram. The file is missing if

@@ -60,15 +60,24 @@ const (
 	watchingFactor    = 10
 )
 
-// readOthers adds the nodes' states to the diagrams of the other failures, as far as their time allows.
+// readOthers adds the nodes' states to the diagrams of the other failures, as far as their time allows. It leaves out
+// the parts that are still stubs.
 func readOthers(all []*outcome, explained *outcome) {
 	left := otherPicturesTime
+	isUnwritten := make(map[string]bool) // by part; finding out takes long
 	for _, o := range all {
-		isCheap := watchingFactor*o.Used <= left
-		if o == explained || !o.isRecorded || !o.canBeWatched() || !isCheap || o.job.isUnwritten() {
+		if o == explained || !o.isRecorded || !o.canBeWatched() || watchingFactor*o.Used > left {
 			continue
 		}
-		if diagram, err := os.ReadFile(filepath.Join(o.job.dir, simtest.HTMLFile)); err == nil && trace.IsUnread(diagram) {
+		diagram, err := os.ReadFile(filepath.Join(o.job.dir, simtest.HTMLFile))
+		if err != nil || !trace.IsUnread(diagram) {
+			continue
+		}
+		part := o.job.lab.partOf(o.job.test)
+		if _, isKnown := isUnwritten[part]; !isKnown {
+			isUnwritten[part] = o.job.isUnwritten()
+		}
+		if !isUnwritten[part] {
 			_, used := o.watch()
 			left -= used
 		}
