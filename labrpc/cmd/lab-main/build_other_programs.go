@@ -77,7 +77,7 @@ func (l lab) program(ctx context.Context, name string) (path string, err error) 
 		path += ".exe"
 	}
 	defer computer.Compiling("the program " + name)()
-	cmd := l.goCommand(ctx, "build", "-o", path, "./labrpc/cmd/"+name)
+	cmd := l.goCommand(ctx, "build", "-o", path, "distlabs/labrpc/cmd/"+name)
 	if out, err := buildProgram(cmd, path); err != nil {
 		return "", computer.ExplainUntested(fmt.Errorf("compile %s: %w\n%s", name, err, out))
 	}

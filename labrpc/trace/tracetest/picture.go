@@ -32,11 +32,8 @@ func LastPicture(diagram []byte) ([]Node, error) {
 		Nodes, Words []string
 		Violation    int
 		States       [][5]int
-		Lanes        []struct {
-			Node int
-			Down bool
-		}
-		Events []struct {
+		Down         []int
+		Events       []struct {
 			ID   int
 			Node *int
 			Kind string
@@ -54,8 +51,8 @@ func LastPicture(diagram []byte) ([]Node, error) {
 			nodes[node].Down = down
 		}
 	}
-	for _, lane := range page.Lanes {
-		setDown(lane.Node, lane.Down)
+	for _, node := range page.Down {
+		setDown(node, true)
 	}
 	if page.Violation >= 0 {
 		page.Events = page.Events[:page.Violation+1]
