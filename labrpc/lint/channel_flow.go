@@ -16,6 +16,7 @@ type channelFlow struct {
 	followed map[ast.Expr]bool // the flow knows what the surrounding code does with these
 	results  []*types.Tuple    // of the functions around the current node
 	unclear  []ast.Expr        // these may come from, or go to, code that the flow doesn't follow
+	makes    []*ast.CallExpr   // the calls of make that may return a channel
 }
 
 func (k *checker) newChannelFlow(unknown unresolved) *channelFlow {
@@ -39,6 +40,17 @@ func (f *channelFlow) group(x any) any {
 		x = next
 	}
 	return root
+}
+
+// buffered returns a function that reports whether an expression only holds channels that were made with a buffer.
+func (f *channelFlow) buffered() func(ast.Expr) bool {
+	hasBuffer := make(map[any]bool) // by group
+	for _, call := range f.makes {
+		group := f.group(call)
+		others, hasOthers := hasBuffer[group]
+		hasBuffer[group] = len(call.Args) == 2 && !f.makesUnbuffered(call) && (others || !hasOthers)
+	}
+	return func(channel ast.Expr) bool { return hasBuffer[f.group(channel)] }
 }
 
 func (f *channelFlow) join(a, b any) {
@@ -199,6 +211,9 @@ func (f *channelFlow) joinArguments(call *ast.CallExpr) bool {
 	if f.IsBuiltin(call, "append") {
 		f.pass(call, call.Args...)
 		return true
+	}
+	if f.IsBuiltin(call, "make") && len(call.Args) > 0 && !f.isCollection(call.Args[0]) {
+		f.makes = append(f.makes, call)
 	}
 	for _, name := range []string{"make", "close", "len", "cap", "delete", "clear"} {
 		if f.IsBuiltin(call, name) {

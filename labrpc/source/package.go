@@ -33,6 +33,9 @@ type Package struct {
 	Types  *types.Package
 	Errors []Error // the first syntax error of each file
 
+	// IsBuffered may tell [Package.Waits] about further channels with a buffer. Set it before using the package.
+	IsBuffered func(channel ast.Expr) bool
+
 	parents map[ast.Node]ast.Node
 	places  map[*ast.Ident]*place
 	chosen  map[ast.Node]bool // the sends and receives that a select waits for

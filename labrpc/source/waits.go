@@ -42,15 +42,17 @@ func Shorten(code string) string {
 }
 
 // Waits returns what an expression or statement itself waits for. Cond.Wait does not block others, because it releases
-// its lock, and neither does a send on a channel with a buffer, because that is usually large enough.
+// its lock. Neither does Sleep(0), or a send on a channel with a buffer, because that is usually large enough.
 func (p *Package) Waits(n ast.Node) Wait {
 	switch n := n.(type) {
 	case *ast.CallExpr:
 		sel, ok := ast.Unparen(n.Fun).(*ast.SelectorExpr)
 		switch {
 		case !ok:
-		case IsRemote(n), sel.Sel.Name == "Sleep" && len(n.Args) == 1:
+		case IsRemote(n):
 			return Wait{At: n, of: sel, Blocks: true}
+		case sel.Sel.Name == "Sleep" && len(n.Args) == 1:
+			return Wait{At: n, of: sel, Blocks: !p.isZero(n.Args[0])}
 		case sel.Sel.Name == "Wait" && p.Declaration(sel.Sel) == nil:
 			return Wait{At: n, of: sel, Blocks: p.isWaitGroup(sel.X)}
 		}
@@ -63,12 +65,16 @@ func (p *Package) Waits(n ast.Node) Wait {
 			return Wait{At: n, kind: "a receive from ", of: n.X, Blocks: true}
 		}
 	case *ast.SelectStmt:
+		blocks := true
 		for _, c := range n.Body.List {
-			if c.(*ast.CommClause).Comm == nil {
+			switch comm := c.(*ast.CommClause).Comm.(type) {
+			case nil:
 				return Wait{}
+			case *ast.SendStmt:
+				blocks = blocks && !p.hasRoom(comm.Chan)
 			}
 		}
-		return Wait{At: n, kind: "a select", Blocks: true}
+		return Wait{At: n, kind: "a select", Blocks: blocks}
 	case *ast.RangeStmt:
 		if _, ok := p.channel(n.X); ok {
 			return Wait{At: n, kind: "a receive from ", of: n.X, Blocks: true}
@@ -173,8 +179,20 @@ func (p *Package) channel(e ast.Expr) (*types.Chan, bool) {
 	return c, ok
 }
 
-// hasRoom reports whether all channels of this type in the package have a buffer.
+// isZero reports whether an expression is the constant 0.
+func (p *Package) isZero(e ast.Expr) bool {
+	if literal, ok := ast.Unparen(e).(*ast.BasicLit); ok { // the arguments of an unknown function may have no types
+		return literal.Value == "0"
+	}
+	value := p.Info.Types[e].Value
+	return value != nil && value.ExactString() == "0"
+}
+
+// hasRoom reports whether a channel is known to have a buffer, or all channels of its type in the package have one.
 func (p *Package) hasRoom(ch ast.Expr) bool {
+	if p.IsBuffered != nil && p.IsBuffered(ch) {
+		return true
+	}
 	c, ok := p.channel(ch)
 	if !ok {
 		return false
