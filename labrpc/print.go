@@ -57,6 +57,7 @@ type piece struct {
 type owned struct {
 	object uintptr
 	node   NodeID
+	name   string // of its type
 }
 
 //go:norace
@@ -67,7 +68,7 @@ func (p *printed) own(rcvr any, id NodeID) {
 	}
 	hide()
 	p.mu.Lock()
-	p.owned = append(p.owned, owned{v.Pointer(), id})
+	p.owned = append(p.owned, owned{object: v.Pointer(), node: id, name: v.Type().Elem().Name()})
 	p.mu.Unlock()
 	unhide()
 }
@@ -90,6 +91,23 @@ func (n *Network) Owner(objects []uintptr) NodeID {
 		}
 	}
 	return trace.Nobody
+}
+
+// Serves reports whether a node has passed any object to [Env.Serve], or any node an object whose type has this name.
+// Package simtest uses it to tell a server from a client, which has no Kill.
+//
+//go:norace
+func (n *Network) Serves(node NodeID, name string) bool {
+	hide()
+	defer unhide()
+	n.printed.mu.Lock()
+	defer n.printed.mu.Unlock()
+	for i := range n.printed.owned {
+		if n.printed.owned[i].node == node || n.printed.owned[i].name == name {
+			return true
+		}
+	}
+	return false
 }
 
 // Print writes the output of a node's goroutine to w, and records it in the trace like [Env.Logf]. Each line begins

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"distlabs/labrpc"
 	"distlabs/labrpc/stack"
 )
 
@@ -52,23 +53,37 @@ func (r *run) leftovers() {
 	if left == nil {
 		return // all remaining goroutines belong to the test
 	}
+	why := whyLeaked(left, r.isOfClient)
 	if *rowFlag != "" {
-		leak = fmt.Sprintf("as they were after %s: %s %s",
-			r.t.Name(), strings.Join(counted(places), " "), whyLeaked(left))
+		leak = fmt.Sprintf("as they were after %s: %s %s", r.t.Name(), strings.Join(counted(places), " "), why)
 	}
 	text := fmt.Sprintf("%d goroutines were still waiting", len(left))
 	if len(left) == 1 {
 		text = "a goroutine was still waiting"
 	}
-	text += fmt.Sprintf(" %s after the test ended and Kill was called on every node", span(drain))
+	text += fmt.Sprintf(" %s after the test ended", span(drain))
+	if !slices.ContainsFunc(left, r.isOfClient) {
+		text += " and Kill was called on every node"
+	}
 	detail := counted(places)
 	f := &Failure{Cause: Leaked, Rule: LeakedGoroutines, Text: text + ".", Nodes: nodesOf(left...), Detail: detail,
-		Why: whyLeaked(left)}
+		Why: why}
 	switch {
 	case !r.opt.LeaksFail && r.failed(): // an interrupted run leaves many goroutines
 	case !r.opt.LeaksFail, !r.fail(f):
 		r.note(LeakedGoroutines, text+": "+strings.Join(detail, " ")+" "+f.Why)
 	}
+}
+
+// isOfClient reports whether a goroutine belongs to a client, such as a clerk. Only services are killed.
+func (r *run) isOfClient(g goroutine) bool {
+	owner := &g.Creator
+	if !ofLab(owner) {
+		owner = g.studentFrame()
+	}
+	name := strings.Trim(receiver(owner), "(*)")
+	isKnown := g.node >= 0 || name != ""
+	return isKnown && !r.net.Load().Serves(labrpc.NodeID(g.node), name)
 }
 
 // The ways to end a goroutine, for what it may wait for.
@@ -82,26 +97,44 @@ const (
 	endGroup = "Every goroutine in a sync.WaitGroup must finish and call Done."
 )
 
+// The ways to end a client's goroutine.
+const (
+	endClientLoop    = "A loop must stop when env.Sleep returns false. To check this without waiting, call env.Sleep(0)."
+	endClientReceive = "Don't wait on a channel once no other goroutine will send on it."
+	endClientSend    = "Give the channel room for every reply, so that a send succeeds even if nobody is waiting for it."
+	endClientCond    = "Call Broadcast when the operation ends, and check for that in the loop around Wait."
+)
+
+// endings holds the advice for each result of [waitsIn].
+var endings = map[string]struct{ server, client string }{
+	"a sleep":          {endSleep, endClientLoop},
+	"a Call":           {endLoop, endClientLoop},
+	"a channel":        {endReceive, endClientReceive},
+	"a select":         {endReceive, endClientReceive},
+	"a channel send":   {endSend, endClientSend},
+	"a sync.Cond":      {endCond, endClientCond},
+	"a sync.WaitGroup": {endGroup, endGroup},
+}
+
 // whyLeaked returns the advice that fits what the goroutines wait for.
-func whyLeaked(left []goroutine) string {
-	var advice []string
-	for i := range left {
-		switch waitsIn(&left[i]) {
-		case "a sleep":
-			advice = append(advice, endSleep)
-		case "a Call":
-			advice = append(advice, endLoop)
-		case "a channel", "a select":
-			advice = append(advice, endReceive)
-		case "a channel send":
-			advice = append(advice, endSend)
-		case "a sync.Cond":
-			advice = append(advice, endCond)
-		case "a sync.WaitGroup":
-			advice = append(advice, endGroup)
+func whyLeaked(left []goroutine, isOfClient func(goroutine) bool) string {
+	var ofServers, ofClients []string
+	for _, g := range left {
+		if ending := endings[waitsIn(&g)]; isOfClient(g) {
+			ofClients = append(ofClients, ending.client)
+		} else {
+			ofServers = append(ofServers, ending.server)
 		}
 	}
+	return introduced("After Kill, all of the node's goroutines must return.", ofServers) +
+		introduced("A client's goroutines must return by themselves.", ofClients) + `(handout "Virtual time")`
+}
+
+// introduced returns an introduction and each piece of advice once, with a space after each. Without advice, it is "".
+func introduced(introduction string, advice []string) string {
+	if advice == nil {
+		return ""
+	}
 	slices.Sort(advice)
-	advice = slices.Insert(slices.Compact(advice), 0, "After Kill, all of the node's goroutines must return.")
-	return strings.Join(advice, " ") + ` (handout "Virtual time")`
+	return strings.Join(strings.Fields(introduction+" "+strings.Join(slices.Compact(advice), " ")), " ") + " "
 }

@@ -17,7 +17,8 @@ func TestAdviceFitsWhatLeakedGoroutinesWaitFor(t *testing.T) {
 	for state := range advice {
 		left := parseStacks("goroutine 7 [" + state + " (durable), synctest bubble 7]:\n" +
 			"distlabs/lab2-election.(*Member).tick(0xc000116000)\n\t/course/lab2-election/member.go:139 +0x1\n")
-		why := whyLeaked(left)
+		require.NotContains(t, whyLeaked(left, func(goroutine) bool { return true }), "Kill")
+		why := whyLeaked(left, func(goroutine) bool { return false })
 		for other, text := range advice {
 			if other == state {
 				require.Contains(t, why, text)
