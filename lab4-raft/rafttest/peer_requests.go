@@ -132,9 +132,20 @@ func await[A any](p *Peer, rule, what string, kept *[]A, cond func(A) bool) (arg
 	return args
 }
 
+// firstVoteRequest returns when a candidate first sent a vote request that has just arrived. Earlier copies are lost if
+// the candidate sends them before its peers have started.
+func (c *Cluster) firstVoteRequest(arrived raftapi.RequestVoteArgs) time.Duration {
+	for _, m := range c.recent.Calls(0).Of("Raft.RequestVote") {
+		var sent raftapi.RequestVoteArgs
+		if m.Payload.Unmarshal(&sent) == nil && sent == arrived {
+			return m.At
+		}
+	}
+	return c.Now()
+}
+
 // WaitForElections waits until the peer has received vote requests of count
-// different terms. It does not reply to them. It returns the time of the first
-// request of each term.
+// different terms. It does not reply to them. It returns when each election began.
 func (p *Peer) WaitForElections(count int) []time.Duration {
 	var mu sync.Mutex
 	var began []time.Duration // protected by mu, like term
@@ -144,6 +155,9 @@ func (p *Peer) WaitForElections(count int) []time.Duration {
 		if a.Term > term {
 			term = a.Term
 			began = append(began, p.c.Now())
+			if len(began) == 1 {
+				began[0] = p.c.firstVoteRequest(a)
+			}
 		}
 		mu.Unlock()
 		runtime.Goexit() // sends no reply
