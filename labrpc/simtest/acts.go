@@ -27,6 +27,8 @@ const (
 type act struct {
 	screen.Row
 	moment fields.Moment
+	order  int // its position among the acts of its node at the same moment
+	times  int // how often the node has done such an act; 0 for a printed line, which the student wants to see
 }
 
 // line returns the act as a line below a step at a time. It repeats the time only if that is later.
@@ -44,8 +46,8 @@ func (a act) repeats(other act) bool {
 
 // acts returns the acts that the failure of a watched run shows, ranked, and in the order of the run.
 //
-// The nodes take turns with their latest acts, so that a busy node does not hide the one that it waits for. The first
-// node gets two places in each turn.
+// The nodes take turns with their most important acts, so that a busy node does not hide the one that it waits for. The
+// first node gets two places in each turn.
 func (r *run) acts() []act {
 	if r.fields.Load() == nil || r.failure == nil {
 		return nil
@@ -73,8 +75,7 @@ func (r *run) acts() []act {
 	for i := range all {
 		all[i].Rank = i
 	}
-	slices.Reverse(all) // the acts of a node at one moment are now in their order
-	slices.SortStableFunc(all, earlierFirst)
+	slices.SortStableFunc(all, func(a, b act) int { return cmp.Or(earlierFirst(a, b), cmp.Compare(a.order, b.order)) })
 	return all
 }
 
@@ -82,16 +83,17 @@ func earlierFirst(a, b act) int {
 	return cmp.Or(cmp.Compare(a.moment.At, b.moment.At), cmp.Compare(a.moment.Event, b.moment.Event))
 }
 
-// actsOf returns the acts of a node until a time, the most important first: the last change of each variable, the last
-// request, reply and printed line, all by their time, and then earlier printed lines.
+// actsOf returns the acts of a node until a time, the most important first: the last change of each variable and the
+// last request, reply and printed line, and then earlier printed lines.
 func (r *run) actsOf(node int, until time.Duration) []act {
 	printed := r.printedBy(node, until)
 	last := min(1, len(printed))
 	messages := slices.Concat(r.lastRequestOf(node, until), r.lastReplyOf(node, until))
 	all := slices.Concat(r.lastChangesOf(node, until), messages, printed[:last])
-	slices.SortStableFunc(all, earlierFirst)
-	slices.Reverse(all)
-	all = append(all, printed[last:]...)
+	for i := range all {
+		all[i].order = i
+	}
+	all = append(latestAndRarest(all), printed[last:]...)
 	for i := range all {
 		all[i].At = all[i].moment.At
 		all[i].Node = r.names()[node]
@@ -99,10 +101,61 @@ func (r *run) actsOf(node int, until time.Duration) []act {
 	return all
 }
 
+// latestAndRarest orders acts by importance. The latest ones show what led to the failure, but they are often routine,
+// and the cause may be something that the node did only once, long before. So the latest and the rarest take turns.
+// Among equals, the act that changes more variables comes first.
+func latestAndRarest(acts []act) (ordered []act) {
+	latest := func(a, b act) int { return cmp.Compare(b.moment.At, a.moment.At) }
+	rarest := func(a, b act) int { return cmp.Compare(a.times, b.times) }
+	largest := func(a, b act) int {
+		return cmp.Or(cmp.Compare(len(b.Changes), len(a.Changes)), earlierFirst(b, a), cmp.Compare(b.order, a.order))
+	}
+	for left := slices.Clone(acts); len(left) > 0; left = left[1:] {
+		first, second := latest, rarest
+		if len(ordered)%2 == 1 {
+			first, second = rarest, latest
+		}
+		slices.SortFunc(left, func(a, b act) int { return cmp.Or(first(a, b), second(a, b), largest(a, b)) })
+		ordered = append(ordered, left[0])
+	}
+	return ordered
+}
+
+// A routine counts, by name, in how many groups each function has made a change and each variable has changed.
+type routine struct{ functions, variables map[string]int }
+
+func routineOf(groups []fields.Group) routine {
+	r := routine{functions: make(map[string]int), variables: make(map[string]int)}
+	for _, g := range groups {
+		functions, variables := make(map[string]bool), make(map[string]bool)
+		for _, c := range g.Changes {
+			if !c.IsTrivial {
+				functions[c.Place.Func], variables[c.Variable()] = true, true
+			}
+		}
+		for name := range functions {
+			r.functions[name]++
+		}
+		for name := range variables {
+			r.variables[name]++
+		}
+	}
+	return r
+}
+
+// timesOf returns how usual a change is: the average of the counts for its function and its variable.
+func (r routine) timesOf(c fields.Change) int {
+	if c.Place.Func == "" {
+		return r.variables[c.Variable()]
+	}
+	return (r.functions[c.Place.Func] + r.variables[c.Variable()]) / 2
+}
+
 // lastChangesOf returns the last change of each variable of a node until a time, in their order. A long wait then
 // cannot push a flag that has stayed set from the screen.
 func (r *run) lastChangesOf(node int, until time.Duration) (acts []act) {
 	groups := slices.DeleteFunc(r.changesOf([]int{node}), func(g fields.Group) bool { return g.At > until })
+	usual := routineOf(groups)
 	groups = fields.LastOfEach(groups)
 	variables := make(map[string]bool)
 	for _, g := range groups {
@@ -121,10 +174,11 @@ func (r *run) lastChangesOf(node int, until time.Duration) (acts []act) {
 			at := slices.IndexFunc(acts[first:], func(a act) bool { return a.Place.Func == c.Place.Func })
 			if at < 0 {
 				at = len(acts) - first
-				acts = append(acts, act{Row: screen.Row{Place: c.Place}, moment: g.Moment})
+				acts = append(acts, act{Row: screen.Row{Place: c.Place}, moment: g.Moment, times: usual.timesOf(c)})
 			}
 			a := &acts[first+at]
 			a.Changes = append(a.Changes, c)
+			a.times = min(a.times, usual.timesOf(c))
 			if g.Restart {
 				a.Text = "after the restart,"
 			}
@@ -136,10 +190,14 @@ func (r *run) lastChangesOf(node int, until time.Duration) (acts []act) {
 // lastRequestOf returns the last request of a node until a time, if there is one.
 func (r *run) lastRequestOf(node int, until time.Duration) []act {
 	names := r.names()
-	for _, q := range slices.Backward(r.fields.Load().Requests()) {
+	requests := r.fields.Load().Requests()
+	for i, q := range slices.Backward(requests) {
 		if q.From == node && q.At <= until && q.To >= 0 && q.To < len(names) {
 			text := fmt.Sprintf("sends %s to %s%s", methodOf(q.Method), names[q.To], calledBy(q.Places))
-			return []act{{Row: screen.Row{Text: text, Place: q.Places[0]}, moment: q.Moment}}
+			times := countOf(requests[:i+1], func(other fields.Request) bool {
+				return other.From == node && other.Method == q.Method
+			})
+			return []act{{Row: screen.Row{Text: text, Place: q.Places[0]}, moment: q.Moment, times: times}}
 		}
 	}
 	return nil
@@ -147,7 +205,8 @@ func (r *run) lastRequestOf(node int, until time.Duration) []act {
 
 // lastReplyOf returns the last reply that a node has set until a time, if there is one.
 func (r *run) lastReplyOf(node int, until time.Duration) []act {
-	for _, reply := range slices.Backward(r.fields.Load().Replies()) {
+	replies := r.fields.Load().Replies()
+	for i, reply := range slices.Backward(replies) {
 		if reply.Node != node || reply.At > until {
 			continue
 		}
@@ -155,9 +214,21 @@ func (r *run) lastReplyOf(node int, until time.Duration) []act {
 		if e := r.requestOf(reply.Call); e != nil && e.From >= 0 && e.From < len(r.names()) {
 			text += " to " + r.names()[e.From]
 		}
-		return []act{{Row: screen.Row{Text: text, Place: reply.Place}, moment: reply.Moment}}
+		times := countOf(replies[:i+1], func(other fields.Reply) bool {
+			return other.Node == node && other.Place == reply.Place
+		})
+		return []act{{Row: screen.Row{Text: text, Place: reply.Place}, moment: reply.Moment, times: times}}
 	}
 	return nil
+}
+
+func countOf[T any](all []T, counts func(T) bool) (n int) {
+	for _, x := range all {
+		if counts(x) {
+			n++
+		}
+	}
+	return n
 }
 
 // printedBy returns the last lines that the student's code has printed on a node until a time, the latest first.

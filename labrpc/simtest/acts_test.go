@@ -7,6 +7,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"distlabs/labrpc"
+	"distlabs/labrpc/internal/fields"
+	"distlabs/labrpc/internal/screen"
 	"distlabs/labrpc/trace"
 )
 
@@ -64,4 +66,46 @@ func TestHistoryEndsWithTheViolation(t *testing.T) {
 	require.Len(t, shown, 2, shown)
 	require.Contains(t, shown[0]+shown[1], "count 0 → 1")
 	require.Contains(t, shown[0]+shown[1], "count is 1")
+}
+
+// A change that a node made once, long ago, must not give way to its routine.
+func TestRareActsComeEarly(t *testing.T) {
+	var acts []act
+	for i, text := range []string{"forms", "avoids", "stabilises", "replies", "pings"} {
+		a := act{Row: screen.Row{Text: text}, moment: fields.Moment{At: time.Duration(i)}, order: i, times: 100}
+		if i < 2 {
+			a.times = 1
+		}
+		acts = append(acts, a)
+	}
+	var texts []string
+	for _, a := range latestAndRarest(acts) {
+		texts = append(texts, a.Text)
+	}
+	require.Equal(t, []string{"pings", "avoids", "replies", "forms", "stabilises"}, texts)
+}
+
+func TestALongStoryIsFoldedBeforeItIsCut(t *testing.T) {
+	p := &Plot{story: []storyLine{{format: "The steps:"}, {format: "start"}}}
+	tell := func(format string, arg func(i int) any) {
+		for i := range 2 * mostStoryLines {
+			p.story = append(p.story, storyLine{at: time.Second, format: format, args: []any{arg(i)}})
+		}
+	}
+	early := []act{{Row: screen.Row{Node: "node 0", Text: "prints: up"}}}
+	tell("refused, sent at %s", func(i int) any { return trace.Seconds(time.Duration(i) * time.Millisecond) })
+	require.Equal(t, []string{
+		"The steps:",
+		"     0.000s  start",
+		"               · node 0: prints: up",
+		"     1.000s  (60 times) refused, sent at 0.059s",
+	}, p.storyWith(early))
+
+	tell("step %d", func(i int) any { return i })
+	require.Equal(t, []string{
+		"The steps:",
+		"    " + screen.Omission().Text,
+		"               · node 0: prints: up",
+		"     1.000s  step 30",
+	}, p.storyWith(early)[:4])
 }

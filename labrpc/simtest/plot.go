@@ -30,7 +30,11 @@ type storyLine struct {
 	args   []any
 }
 
-func (l storyLine) String() string { return fmt.Sprintf("    %6.3fs  %s", l.at.Seconds(), l.text()) }
+func (l storyLine) String() string { return timed(l.at, l.text()) }
+
+func timed(at time.Duration, text string) string {
+	return fmt.Sprintf("    %6.3fs  %s", at.Seconds(), text)
+}
 
 func (l storyLine) text() string { return fmt.Sprintf("%.200s", fmt.Sprintf(l.format, l.args...)) }
 
@@ -84,44 +88,71 @@ func (p *Plot) lines() (lines []string) {
 
 // storyWith returns the story for a failure, with each act below the line that it follows.
 func (p *Plot) storyWith(acts []act) []string {
-	lines := p.lines()
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	for _, a := range acts {
-		if i := p.lineBefore(a, len(lines)); i >= 0 {
-			lines[i] += "\n" + strings.Repeat(" ", len("     0.100s    ")) + a.line(p.story[i].at)
-		}
-	}
-	if lines == nil {
+	introduction, rows, hasStory := p.history(acts)
+	if !hasStory {
 		return nil
 	}
-	return strings.Split(strings.Join(storyOf(lines), "\n"), "\n")
+	lines := []string{introduction}
+	var step time.Duration
+	for _, r := range rows {
+		switch {
+		case r.Node != "":
+			lines = append(lines, strings.Repeat(" ", len("     0.100s    "))+act{Row: r}.line(step))
+		case r.At == screen.NoTime:
+			lines = append(lines, "    "+r.Text)
+		default:
+			step = r.At
+			lines = append(lines, timed(r.At, r.CountedText()))
+		}
+	}
+	return strings.Split(strings.Join(lines, "\n"), "\n")
 }
 
-// addTo replaces the history in the facts of the run by its story, with each act after the step that it follows.
+// addTo replaces the history in the facts of the run by its story.
 func (p *Plot) addTo(facts *screen.Facts, acts []act) {
+	if introduction, rows, hasStory := p.history(acts); hasStory {
+		facts.IsOnlyRecord = true
+		facts.Heading = introduction
+		facts.Rows = rows
+	}
+}
+
+// history returns the story with each act after the step that it follows. Repeated steps are folded. If the story is
+// still long, it loses its first steps, but keeps their acts, because these show the variables at the failure.
+func (p *Plot) history(acts []act) (introduction string, rows []screen.Row, hasStory bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if len(p.story) == 0 {
-		return
+		return "", nil, false
 	}
-	history := make([][]screen.Row, len(p.story))
+	byLine := make([][]screen.Row, len(p.story))
 	for i := 1; i < len(p.story); i++ {
-		history[i] = []screen.Row{{At: p.story[i].at, Text: p.story[i].text()}}
+		byLine[i] = []screen.Row{{At: p.story[i].at, Text: p.story[i].text()}}
 	}
 	for _, a := range acts {
-		if i := p.lineBefore(a, len(p.story)); i > 0 {
-			history[i] = append(history[i], a.Row)
+		i := max(0, p.lineBefore(a))
+		byLine[i] = append(byLine[i], a.Row)
+	}
+	steps := 0
+	for _, r := range slices.Backward(screen.Folded(slices.Concat(byLine...))) {
+		isStep := r.Node == ""
+		if isStep {
+			steps++
+		}
+		if !isStep || steps <= mostStoryLines {
+			rows = append(rows, r)
 		}
 	}
-	facts.IsOnlyRecord = true
-	facts.Heading = p.text(0)
-	facts.Rows = slices.Concat(history[max(0, len(history)-mostStoryLines):]...)
+	if steps > mostStoryLines {
+		rows = append(rows, screen.Omission())
+	}
+	slices.Reverse(rows)
+	return p.text(0), rows, true
 }
 
-// lineBefore returns the index of the line that an act follows, among the first n lines, or -1. p.mu must be held.
-func (p *Plot) lineBefore(a act, n int) int {
-	for i, line := range slices.Backward(p.story[:n]) {
+// lineBefore returns the index of the line that an act follows, or -1. p.mu must be held.
+func (p *Plot) lineBefore(a act) int {
+	for i, line := range slices.Backward(p.story) {
 		if line.at < a.At || line.at == a.At && line.events <= a.moment.Event {
 			return i
 		}

@@ -18,6 +18,7 @@ type message struct {
 	details  []string
 	why      string // the statement of the rule, or advice; may be ""
 	advice   string // the part of why that is about this cause; may be ""
+	isRule   bool   // why is about a rule that was violated
 }
 
 // lines returns the headline and the details.
@@ -31,6 +32,7 @@ func recordedMessage(f *simtest.Failure) message {
 		details:  slices.Clone(f.Detail),
 		why:      f.Why,
 		advice:   f.Advice,
+		isRule:   f.Cause == simtest.Violation,
 	}
 }
 

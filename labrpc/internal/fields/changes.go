@@ -52,6 +52,22 @@ func changes(old, now *snapshot) (all []Change) {
 	return all
 }
 
+// unseenChanges returns a change for each map or slice that looks the same in two snapshots, although a mark has assigned
+// to one of its elements and it is too long to compare them all. old may be nil.
+func unseenChanges(old, now *snapshot, marks []mark) (all []Change) {
+	if old == nil {
+		return nil
+	}
+	for _, path := range now.paths {
+		is := now.values[path]
+		setsElement := func(m mark) bool { return m.setsElementOf(now, path) }
+		if is.isPartial && old.values[path] == is && slices.ContainsFunc(marks, setsElement) {
+			all = append(all, Change{Field: path, Old: is.text, New: is.text, IsLength: true, IsUnseen: true})
+		}
+	}
+	return all
+}
+
 // hasMoved reports whether a value of the old snapshot belongs to a struct that has a snapshot of its own now.
 func hasMoved(path string, old, now *snapshot) bool {
 	return slices.ContainsFunc(now.apart, func(at address) bool {

@@ -56,12 +56,23 @@ func lastMatch(marks []mark, matches func(mark) bool) (last int, place stack.Fra
 
 // leadsTo reports whether the left side of the assignment is a field of a snapshot, a part of it, or contains it.
 func (m mark) leadsTo(s *snapshot, field string) bool {
+	rest, inside := m.pathTo(s, field)
+	return inside && (within(rest, m.path) || within(m.path, rest))
+}
+
+// setsElementOf reports whether the left side of the assignment is an element of a field, or a part of an element.
+func (m mark) setsElementOf(s *snapshot, field string) bool {
+	rest, inside := m.pathTo(s, field)
+	return inside && within(m.path, rest+"[]")
+}
+
+// pathTo returns the path from the root of the assignment to a field of a snapshot, without indexes, if there is one.
+func (m mark) pathTo(s *snapshot, field string) (path string, inside bool) {
 	base, inside := s.pathOf(m.root)
 	if !inside || !within(field, base) {
-		return false
+		return "", false
 	}
-	rest := withoutIndexes(strings.TrimPrefix(field[len(base):], "."))
-	return within(rest, m.path) || within(m.path, rest)
+	return withoutIndexes(strings.TrimPrefix(field[len(base):], ".")), true
 }
 
 // within reports whether a path is the same as another one, or leads to a part of it.

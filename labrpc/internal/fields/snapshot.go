@@ -145,7 +145,7 @@ func (s *snapshot) walkStruct(path string, v reflect.Value, depth int) {
 
 func (s *snapshot) walkMap(path string, v reflect.Value, depth int) {
 	if v.Len() > mostElements {
-		s.add(path, value{text: strconv.Itoa(v.Len()), isLength: true})
+		s.add(path, value{text: strconv.Itoa(v.Len()), isLength: true, isPartial: true})
 		return
 	}
 	s.listed[path] = v.Len()
@@ -175,6 +175,7 @@ func (s *snapshot) walkList(path string, v reflect.Value, depth int) {
 	case kind == reflect.Func, kind == reflect.Chan:
 	case v.Len() > mostElements, kind == reflect.Uint8, holdsCommands(element):
 		length := value{text: strconv.Itoa(v.Len()), isZero: v.Len() == 0, isLength: true}
+		length.isPartial = v.Len() > mostCompared
 		for i := max(0, v.Len()-mostCompared); i < v.Len(); i++ {
 			length.hash = length.hash*31 + hashOf(v.Index(i), 0)
 		}

@@ -17,6 +17,7 @@ type Change struct {
 	Place    stack.Frame // the first line of the assignment; Line is 0 if none or several fit
 
 	IsTrivial bool // an element with the zero value was added or removed, or a value crossed a snapshot's limits
+	IsUnseen  bool // an element of a long map or slice was assigned to, but its value may be the same as before
 }
 
 // Name returns the name of the value: "len(log)" or "votedFor".
@@ -30,6 +31,8 @@ func (c Change) Name() string {
 // String describes the change without its place.
 func (c Change) String() string {
 	switch {
+	case c.IsUnseen:
+		return "an element of " + c.Field + " was set"
 	case c.IsLength && c.Old == c.New:
 		return "an element of " + c.Field + " changed"
 	case c.Old == c.New: // the beginning of a long string

@@ -17,6 +17,8 @@ type value struct {
 	isZero   bool
 	isLength bool // text is the length of a map or slice
 	isTime   bool
+
+	isPartial bool // the value is a length, and hash leaves out some of the elements
 }
 
 // valueOf returns v as one value, unless it consists of several. It calls no String method of the student, which could

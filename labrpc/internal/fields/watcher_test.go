@@ -136,7 +136,7 @@ func TestScratchSpace(t *testing.T) {
 	}
 	w, _ := watch(t)
 	r := new(replica)
-	Add(1, r, func() bool { return true })
+	Add(0, r, func() bool { return true })
 	w.Look()
 	for i := range leastTurns {
 		r.current = inner{votes: i + 1}
@@ -227,7 +227,7 @@ func TestSeveralReceiversOfOneType(t *testing.T) {
 			w.Look()
 		}
 	}
-	require.Equal(t, []string{fmt.Sprintf("serial 1 → %d (here)", 99+2*mostAlike)}, lines(w, 8))
+	require.Equal(t, []string{fmt.Sprintf("client.serial 1 → %d (here)", 99+2*mostAlike)}, lines(w, 8))
 	require.Len(t, w.objects, 1+mostAlike)
 }
 
@@ -274,4 +274,47 @@ func TestElementsWrittenByDifferentLinesHaveNoLine(t *testing.T) {
 	Wrote(n, "next", true, 0, 0)
 	w.Look()
 	require.Equal(t, []string{"next[0] 1 → 4 (here)"}, lines(w, 1))
+}
+
+// A long map isn't compared, but the change of its length must not pass for its last change.
+func TestAnElementOfALongMapIsSet(t *testing.T) {
+	w, n := watch(t)
+	for i := range 1000 {
+		n.seen[fmt.Sprint(i)] = true
+	}
+	Wrote(n, "seen[]", true, 0, 0)
+	w.Look()
+	delete(n.seen, "absent")
+	Wrote(n, "seen", true, 0, 0)
+	w.Look()
+	require.Equal(t, []string{"len(seen) 1 → 1001 (here)"}, lines(w, 8))
+
+	n.seen["7"] = false
+	Wrote(n, "seen[]", true, 0, 0)
+	w.Look()
+	require.Equal(t, []string{"an element of seen was set (here)"}, lines(w, 8))
+}
+
+// Two structs that each serve one request aren't the same struct before and after a restart.
+func TestAShortLivedStructIsNotRestarted(t *testing.T) {
+	type waiter struct{ term int }
+	w, n := watch(t)
+	isAlive := true
+	Add(0, n, func() bool { return isAlive })
+	Wrote(&waiter{term: 1}, "term", true, 0, 0)
+	w.Look()
+	isAlive = false
+	Add(0, new(node), func() bool { return true })
+	w.Look()
+	before := lines(w, 8)
+
+	later := &waiter{term: 2}
+	Wrote(later, "term", true, 0, 0)
+	w.Look()
+	require.Equal(t, before, lines(w, 8))
+
+	later.term = 3
+	Wrote(later, "term", true, 0, 0)
+	w.Look()
+	require.Equal(t, []string{"waiter.term 2 → 3 (here)"}, lines(w, 1))
 }

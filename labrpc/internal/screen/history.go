@@ -17,6 +17,7 @@ const (
 	narrowestText = 36
 
 	firstSteps  = 3 // the last steps of a run, which come before all acts
+	keptActs    = 3 // acts that come before the earlier steps of a random run
 	firstActs   = 2 // acts that get a second row before further acts are shown
 	mostActs    = 8 // a longer table hides its last rows
 	mostActRows = 3
@@ -33,9 +34,13 @@ type table struct {
 
 // history returns as much of the history as fits into a number of rows.
 func (s Screen) history(room int) (lines []string) {
-	s.Facts.Rows = folded(s.Facts.Rows)
+	s.Facts.Rows = Folded(s.Facts.Rows)
 	rows := s.Facts.Rows
 	heights, spare := s.choose(room)
+	if s.Facts.IsOnlyRecord && s.Facts.lacksStep(heights) && room > 1 {
+		lines = s.wrap("    ", "    ", Omission().Text, 1)
+		heights, spare = s.choose(room - 1)
+	}
 	t := s.tableOf(func(i int) bool { return heights[i] > 0 })
 	t.fit(heights, spare)
 	for i := range rows {
@@ -48,6 +53,16 @@ func (s Screen) history(room int) (lines []string) {
 		}
 	}
 	return lines
+}
+
+// lacksStep reports whether a step gets no room.
+func (f Facts) lacksStep(heights []int) bool {
+	for i := range f.Rows {
+		if f.Rows[i].isStep() && heights[i] == 0 {
+			return true
+		}
+	}
+	return false
 }
 
 // choose divides a number of rows among the entries of the history. The height of an entry that is left out is 0.
@@ -67,8 +82,8 @@ func (s Screen) choose(room int) (heights []int, spare int) {
 		}
 	}
 	first := len(heights) // the first step that is shown; the later ones are shown too
-	if !slices.ContainsFunc(s.Facts.Rows, func(r Row) bool { return r.isStep() }) {
-		first = 0
+	if s.Facts.IsOnlyRecord || !slices.ContainsFunc(s.Facts.Rows, func(r Row) bool { return r.isStep() }) {
+		first = 0 // no act waits for its step
 	}
 	var early []int // acts whose steps are not shown yet
 	stepsEnded := false
@@ -80,7 +95,7 @@ func (s Screen) choose(room int) (heights []int, spare int) {
 		} else {
 			heights[i] = height
 			room -= height
-			first = i
+			first = min(first, i)
 		}
 		for _, act := range early {
 			if act >= first {
@@ -93,7 +108,7 @@ func (s Screen) choose(room int) (heights []int, spare int) {
 }
 
 // byImportance returns the indexes of the rows in the order in which they get room. After the last few steps, acts and
-// earlier steps take turns. A random run needs all of its steps first.
+// earlier steps take turns. A random run needs all of its steps, so only a few acts come before them.
 func (f Facts) byImportance() (order []int) {
 	var steps, acts []int
 	for i, r := range slices.Backward(f.Rows) {
@@ -105,8 +120,8 @@ func (f Facts) byImportance() (order []int) {
 	}
 	slices.SortStableFunc(acts, func(a, b int) int { return cmp.Compare(f.Rows[a].Rank, f.Rows[b].Rank) })
 	first := min(firstSteps, len(steps))
-	if f.IsOnlyRecord {
-		first = len(steps)
+	if kept := min(keptActs, len(acts)); f.IsOnlyRecord {
+		return slices.Concat(steps[:first], acts[:kept], steps[first:], acts[kept:])
 	}
 	order = append(order, steps[:first]...)
 	steps = steps[first:]
@@ -127,9 +142,9 @@ func (s Screen) step(r *Row) []string {
 		most = 4
 	}
 	if r.At == NoTime {
-		return s.wrap("    ", "    ", r.countedText(), most)
+		return s.wrap("    ", "    ", r.CountedText(), most)
 	}
-	rows := wrap(s.Code.WithFolders(plain(r.countedText())), s.Width-timeColumn-2, most)
+	rows := wrap(s.Code.WithFolders(plain(r.CountedText())), s.Width-timeColumn-2, most)
 	for i := range rows {
 		if i == 0 {
 			rows[i] = timeOf(r) + rows[i]

@@ -2,43 +2,83 @@ package screen
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 )
 
-// longestCycle is the largest number of rows that are folded together, such as the requests of one round of retries.
-const longestCycle = 5
+// mostAlternating is the largest number of different rows that are folded together, such as the replies of all peers.
+const mostAlternating = 5
 
-// folded returns a history in which a repeated row, or cycle of rows, appears only at its last occurrence.
-func folded(history []Row) (rows []Row) {
-	for _, r := range history {
-		rows = append(rows, r)
-		for n := 1; n <= min(longestCycle, len(rows)/2); n++ {
-			start := len(rows) - 2*n
-			earlier, later := rows[start:start+n], rows[start+n:]
-			if !slices.EqualFunc(earlier, later, isRepeat) {
-				continue
+// Folded returns a history in which rows that keep repeating, alone or in turns, appear only at their last occurrence.
+func Folded(history []Row) (rows []Row) {
+	kinds := kindsOf(history)
+	for start := 0; start < len(history); {
+		end := start + max(1, repeating(kinds[start:]))
+		first := len(rows)
+		var shown []int // the kinds of rows[first:]
+		for i := start; i < end; i++ {
+			r := history[i]
+			if at := slices.Index(shown, kinds[i]); at >= 0 {
+				earlier := rows[first+at]
+				r.Repeats += 1 + earlier.Repeats
+				r.Rank = min(r.Rank, earlier.Rank)
+				rows = slices.Delete(rows, first+at, first+at+1)
+				shown = slices.Delete(shown, at, at+1)
 			}
-			for i := range later {
-				later[i].Repeats += 1 + earlier[i].Repeats
-				later[i].Rank = min(later[i].Rank, earlier[i].Rank)
-			}
-			rows = slices.Delete(rows, start, start+n)
-			break
+			rows, shown = append(rows, r), append(shown, kinds[i])
 		}
+		start = end
 	}
 	return rows
 }
 
-// isRepeat reports whether two rows read the same, apart from their times.
-func isRepeat(a, b Row) bool {
-	return a.Text == b.Text && a.Node == b.Node && sameLine(a.Place, b.Place) && slices.Equal(a.Changes, b.Changes)
+// repeating returns the length of the longest beginning of a history that has few kinds of rows, and each kind at least
+// twice.
+func repeating(kinds []int) (length int) {
+	counts := make(map[int]int)
+	single := 0
+	for i, kind := range kinds {
+		counts[kind]++
+		switch {
+		case len(counts) > mostAlternating:
+			return length
+		case counts[kind] == 1:
+			single++
+		case counts[kind] == 2:
+			single--
+		}
+		if single == 0 {
+			length = i + 1
+		}
+	}
+	return length
 }
 
-// countedText returns the text of a row. The count comes first, because the end of a long text is cut off.
-func (r *Row) countedText() string {
+// instant matches a time of the run in a text: "sent at 0.045s".
+var instant = regexp.MustCompile(` *\b\d+\.\d{3}s\b`)
+
+// kindsOf numbers the rows of a history. Rows get the same number if they read the same, apart from their times.
+func kindsOf(history []Row) (kinds []int) {
+	numbers := make(map[string]int)
+	for _, r := range history {
+		text := r.Text
+		if r.isStep() { // a time that the student prints may be the news
+			text = instant.ReplaceAllString(text, " ")
+		}
+		key := fmt.Sprintln(text, r.Node, r.Place.Position(), r.Changes)
+		if _, isKnown := numbers[key]; !isKnown {
+			numbers[key] = len(numbers)
+		}
+		kinds = append(kinds, numbers[key])
+	}
+	return kinds
+}
+
+// CountedText returns the text of a row. The count comes first, because the end of a long text is cut off.
+func (r *Row) CountedText() string {
 	if r.Repeats == 0 {
 		return r.Text
 	}
-	return strings.TrimSpace(fmt.Sprintf("(%d times) %s", r.Repeats+1, r.Text))
+	return strings.TrimSpace(fmt.Sprintf("(%d times) %s", r.Repeats+1, strings.TrimSpace(r.Text)))
 }

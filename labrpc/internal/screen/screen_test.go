@@ -292,12 +292,16 @@ func TestRepeatedRowsAreFolded(t *testing.T) {
 		"a b a":         "a; b; a",
 		"a b b b c":     "a; (3 times) b; c",
 		"a b a b a b c": "(3 times) a; (3 times) b; c",
+		"c a b b a a b": "c; (3 times) a; (3 times) b",
+		"a b c a":       "a; b; c; a",
+
+		"at:9.100s at:9.200s at:10.300s": "(3 times) at:10.300s",
 	} {
 		s := Screen{Width: Widest}
 		for text := range strings.FieldsSeq(texts) {
 			s.Facts.Rows = append(s.Facts.Rows, Row{At: NoTime, Text: text})
 		}
-		require.Equal(t, want, strings.ReplaceAll(strings.Join(s.history(3), "; "), "    ", ""))
+		require.Equal(t, want, strings.ReplaceAll(strings.Join(s.history(4), "; "), "    ", ""))
 	}
 
 	s := Screen{Width: Widest}
@@ -308,4 +312,32 @@ func TestRepeatedRowsAreFolded(t *testing.T) {
 	}
 	want := []string{"    0.000s  · node 0  prints: retry", "    1.000s  · node 1  (6 times) prints: retry"}
 	require.Equal(t, want, s.history(3))
+}
+
+// Any sentence of a statement may be the one that was violated.
+func TestRuleKeepsItsStatement(t *testing.T) {
+	const (
+		statement   = "A node accepts a heavier one. It contests a lighter one."
+		explanation = " Otherwise two of them lead."
+		rule        = statement + explanation + " (Garcia-Molina 1982, sec. 3)"
+	)
+	s := Screen{Rule: rule, IsRule: true, Facts: Facts{Statement: statement}}
+	require.Equal(t, statement, slices.Min(s.wordings()))
+	s.Facts.Statement = ""
+	require.Equal(t, statement+explanation, slices.Min(s.wordings()))
+}
+
+func TestALongStoryKeepsItsVariables(t *testing.T) {
+	s := Screen{Width: Widest, Facts: Facts{IsOnlyRecord: true, Rows: []Row{{Text: "start"}, leads}}}
+	for i := range 20 {
+		s.Facts.Rows = append(s.Facts.Rows, Row{At: time.Minute, Text: fmt.Sprint("step ", i)})
+	}
+	require.Equal(t, []string{
+		"    " + Omission().Text,
+		"    1.000s  · node 0  role 0 → 1, count 0 → 1, len(log) 1 → 0  lead, node.go:17",
+		"   60.000s  step 17",
+		"   60.000s  step 18",
+		"   60.000s  step 19",
+	}, s.history(5))
+	require.Equal(t, "    0.000s  start", s.history(22)[0])
 }
