@@ -29,6 +29,9 @@ const (
 	// that waits for the system is a failure.
 	patience = 100
 
+	// patienceAfterFailure replaces patience for a running goroutine once the run has failed.
+	patienceAfterFailure = between
+
 	mostDumps = 0.75 // the minimum share of dumps in which an endless loop is busy
 
 	// Progress means at least this much virtual time for each look of processor time, or
@@ -56,6 +59,8 @@ type watchdog struct {
 
 	// onlyDeadlocks turns off the failures that depend on how long something takes.
 	onlyDeadlocks bool
+	// hasFailed is set when the run has failed and its nodes were killed, so that a loop can only delay its end.
+	hasFailed bool
 
 	progress       pulse               // the pulse at the last progress
 	usedBefore     time.Duration       // the result of used at that time
@@ -108,7 +113,7 @@ func (w *watchdog) look() *Failure {
 		now.events-w.progress.events >= max(1, int64(had*eventsEachLook)) {
 		*w = watchdog{
 			pulse: w.pulse, bubble: w.bubble, used: w.used, stacks: w.stacks, onlyDeadlocks: w.onlyDeadlocks,
-			progress: now, usedBefore: used,
+			hasFailed: w.hasFailed, progress: now, usedBefore: used,
 		}
 		return nil
 	}
@@ -137,10 +142,11 @@ func (w *watchdog) look() *Failure {
 		w.sight(inside)
 	}
 	defer func() { w.usedBefore += w.used() - used }() // the time for reading the stacks does not count
+	isOverdue := had >= patience || w.hasFailed && had >= patienceAfterFailure && w.dumps > 1
 	switch {
 	case unchanged && w.looks >= patience:
 		return explainFreeze(w.frozen, inside)
-	case had >= patience && w.frozen == nil:
+	case isOverdue && w.frozen == nil:
 		return w.explainSpin(inside, time.Duration(had*float64(look)))
 	}
 	return nil
@@ -223,4 +229,13 @@ func system(g goroutine) bool {
 
 func same(a, b []goroutine) bool {
 	return slices.EqualFunc(a, b, func(x, y goroutine) bool { return x.ID == y.ID && x.State == y.State })
+}
+
+// spinsAfterFailure reports whether the run failed for another reason, and was then abandoned because a goroutine kept
+// running after Kill. Everything until the failure was recorded as usual.
+func (r *run) spinsAfterFailure() bool {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	isSpin := func(n Note) bool { return n.Rule == BusyLoop || n.Rule == TinySleeps }
+	return r.killed.Load() && slices.ContainsFunc(r.notes, isSpin)
 }
