@@ -43,7 +43,7 @@ func (r *searcher) Test(ctx context.Context, t testrun.Tests) (testrun.Record, e
 			left = append(left, marks.Run{
 				Test:      marks.Test{Name: name},
 				Number:    n,
-				RunConfig: marks.RunConfig{Seed: seed, Race: t.Race, Processors: 1},
+				RunConfig: marks.RunConfig{Seed: seed, Race: t.Race, Processors: simtest.Processors(t.Race)},
 			})
 		}
 	}

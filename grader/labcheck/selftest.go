@@ -23,6 +23,7 @@ import (
 	"distlabs/grader/marks"
 	"distlabs/grader/runner"
 	"distlabs/grader/sandbox"
+	"distlabs/labrpc/simtest"
 )
 
 // A Selftest runs attacks against the grader. Each attack is ingested and vetted like a
@@ -158,7 +159,7 @@ func (s *Selftest) strike(ctx context.Context, bin *runner.Binary, a *Attack) er
 	dir := filepath.Join(s.Scratch, "left-"+a.Name)
 	test := marks.Test{Name: attackedTest}
 	begin := time.Now()
-	run := marks.Run{Test: test, RunConfig: marks.RunConfig{Seed: 1, Race: true, Processors: 2}}
+	run := marks.Run{Test: test, RunConfig: marks.RunConfig{Seed: 1, Race: true, Processors: simtest.Processors(true)}}
 	p, err := s.Course.Execute(ctx, &armed, []marks.Run{run}, dir, nil)
 	if ctx.Err() != nil {
 		return context.Cause(ctx)

@@ -108,9 +108,7 @@ func parseDuration(part, value string) (time.Duration, error) {
 // seedFor returns the seed of the run that t makes. It skips or fails t if no run is possible.
 func seedFor(t *testing.T) uint64 {
 	t.Helper()
-	if crowded(t) {
-		t.Skip("skipped: goroutines left over from earlier runs would interfere with this run")
-	}
+	skipIfCrowded(t)
 	seed, err := seedOf(t)
 	if err != nil {
 		t.Fatal(err)

@@ -37,19 +37,14 @@ func seedOfRepetition(t *testing.T) uint64 {
 	return uint64(repetition)
 }
 
-// limitProcessors limits a plain test of a lab or project to one processor, because only then a seed repeats a run. The
-// race detector gets two, as in grading: it finds more with several, but each one makes the watchdog slower to report
-// an endless loop. Nothing changes if the student has selected the number.
+// limitProcessors gives a plain test of a lab or project as many processors as it has in grading. Nothing changes if the
+// student has selected the number.
 func limitProcessors(t *testing.T) {
 	selected := testFlag("cpu") != "" || os.Getenv("GOMAXPROCS") != ""
 	if !plain() || selected || *realFlag || !testsOfLab() && testedProject() == "" {
 		return
 	}
-	processors := 1
-	if labrpc.RaceEnabled {
-		processors = 2
-	}
-	before := runtime.GOMAXPROCS(processors)
+	before := runtime.GOMAXPROCS(Processors(labrpc.RaceEnabled))
 	t.Cleanup(func() { runtime.GOMAXPROCS(before) })
 }
 

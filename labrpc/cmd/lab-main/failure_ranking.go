@@ -22,7 +22,7 @@ type cause struct {
 // only for lack of its code. Among the failures of one step, the one that explains most comes first.
 func causes(all []*outcome) (groups []cause) {
 	for _, o := range all {
-		if o.passed || o.late {
+		if o.passed || o.excused {
 			continue
 		}
 		at := slices.IndexFunc(groups, func(c cause) bool { return c.tests[0].like(o) })
@@ -167,7 +167,7 @@ func likelyCauses(all []*outcome, found []lint.Finding) (likely []lint.Finding, 
 // of the protocol, as in chain replication.
 func canCause(f lint.Finding, o *outcome) bool {
 	switch {
-	case o.passed || o.late:
+	case o.passed || o.excused:
 		return false
 	case f.Rule == lint.HandlerWaits:
 		return o.vagueness() > 0 && !o.job.lab.isProject() || o.rule == simtest.StoppedClock

@@ -48,7 +48,7 @@ func (o *outcome) moveTo(dir string) error {
 // lacksTrace reports whether a test failed without leaving a trace, although a second run could record one.
 func (o *outcome) lacksTrace() bool {
 	switch {
-	case o.passed || o.late || files.Exists(filepath.Join(o.job.dir, simtest.TraceFile)):
+	case o.passed || o.excused || files.Exists(filepath.Join(o.job.dir, simtest.TraceFile)):
 		return false
 	case o.rule == simtest.DataRace: // a diagram doesn't show a race
 		return false
@@ -61,7 +61,7 @@ func (o *outcome) lacksTrace() bool {
 // repeats reports whether a second run shows the failure of the first.
 func (o *outcome) repeats(first *outcome) bool {
 	switch {
-	case o.passed || o.late || first.race && !o.race:
+	case o.passed || first.race && !o.race:
 		return false
 	case first.panicked() && o.panicked():
 		return o.isGenerated() || o.like(first) // a short run may panic at another line
@@ -75,11 +75,8 @@ func (o *outcome) isGenerated() bool { return o.Story != nil || o.failure().Gene
 // notRepeated explains why a failure has no diagram.
 func notRepeated(again *outcome) string {
 	result := "it failed in a different way"
-	switch {
-	case again.passed:
+	if again.passed {
 		result = "it passed"
-	case again.late:
-		result = "it was too slow"
 	}
 	return "There is no diagram, because this failure did not repeat: when the test was rerun with the same seed, " +
 		result + ". The failure is still a real bug."

@@ -24,11 +24,12 @@ type outcome struct {
 
 	diedInRun bool // the process ended in the middle of a simulated run
 
-	// These fields are set by decide. Invariant: skipped implies passed, and late implies !passed.
+	// These fields are set by decide. Invariant: skipped implies passed, and excused implies !passed.
 	passed  bool
 	skipped bool     // also passed; the test, or each of its subtests, was skipped
 	traffic string   // what a run did most before it timed out; see [trace.Trace.Traffic]
-	late    bool     // the test passed before, but is too slow for the race detector; this is not a failure
+	excused bool     // the test passed before, and failed under the race detector without a race; this doesn't count
+	late    bool     // the test is excused, and was only too slow for the race detector
 	race    bool     // there was a data race, perhaps besides another failure
 	lookup  bool     // the line of one access in that race is unknown
 	printed []string // the reasons that a skipped test has printed
@@ -63,7 +64,7 @@ func (o *outcome) decide() {
 			o.printed = slices.Compact(failureLines(o.Output))
 		}
 		return
-	case o.job.passedBefore && late && o.race:
+	case o.job.passedBefore && o.race:
 		o.message = l.raceMessage(races)
 	case failure != nil && !o.best.Passed && !vague(failure, o.race):
 		o.message = recordedMessage(failure)
@@ -79,7 +80,8 @@ func (o *outcome) decide() {
 	default:
 		o.message = assertionMessage(failureLines(o.Output))
 	}
-	o.late = o.job.passedBefore && late && !o.race
+	o.excused = o.job.passedBefore && !o.race
+	o.late = o.excused && late
 	if o.race && races[0].Yours && o.rule != simtest.DataRace {
 		race := l.raceMessage(races)
 		o.details = append(o.details, "There is also a "+race.headline)

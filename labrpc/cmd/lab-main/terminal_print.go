@@ -15,6 +15,8 @@ func (s session) printResult(o *outcome, verbose bool) {
 	switch {
 	case o.late:
 		word = s.colour("33", "SLOW")
+	case o.excused:
+		word = s.colour("33", "NOTE")
 	case !o.passed:
 		word = s.colour("31", "FAIL")
 	case o.skipped:
@@ -29,6 +31,8 @@ func (s session) printResult(o *outcome, verbose bool) {
 	s.printf("\n")
 	if o.late {
 		s.printf("      too slow under the race detector; this doesn't count as a failure\n")
+	} else if o.excused {
+		s.printf("      %s\n", s.safe(o.headline))
 	}
 	if o.late && o.traffic != "" {
 		s.printf("      %s\n", s.safe(o.traffic))

@@ -90,7 +90,8 @@ func (t *testCommand) runOnce(ctx context.Context, tests []string) (round, error
 	})
 }
 
-// findRaces runs the tests, which have passed, again with the race detector, and prints only those that fail.
+// findRaces runs the tests, which have passed, again with the race detector, and prints only those that fail. As in
+// grading, only data races count, because no seed repeats these runs.
 func (t *testCommand) findRaces(ctx context.Context) error {
 	o := t.build.raced()
 	t.printf("Rerunning the tests with the race detector …\n")
@@ -124,15 +125,14 @@ func (t *testCommand) findRaces(ctx context.Context) error {
 		case !res.passed:
 			failed++
 		}
-		if bar.step(!res.passed && !res.late); bar.done == len(tests) {
+		if bar.step(!res.passed && !res.excused); bar.done == len(tests) {
 			bar.end()
 		}
 	})
-	if len(raced)+failed > 0 {
-		t.summariseFailedRerun(raced, failed)
-		return cmp.Or(err, errFailed)
-	}
 	switch {
+	case len(raced) > 0:
+		t.summariseRaces(raced)
+		return cmp.Or(err, errFailed)
 	case err != nil:
 		return err
 	case slow > 0:
@@ -140,22 +140,19 @@ func (t *testCommand) findRaces(ctx context.Context) error {
 	default:
 		t.summary.add("data races: none")
 	}
+	if failed > 0 {
+		t.summary.add("note: %s failed under the race detector for another reason (see above). This doesn't count, "+
+			"but it may point to a rare bug.", say.Count(failed, "test"))
+	}
 	return nil
 }
 
-// summariseFailedRerun adds to the summary how many tests reported a data race, and how many others failed under the
-// race detector.
-func (t *testCommand) summariseFailedRerun(raced []*outcome, failed int) {
+// summariseRaces adds to the summary how many tests reported a data race, and what that costs.
+func (t *testCommand) summariseRaces(raced []*outcome) {
 	t.summary.passedRuns = "without the race detector"
-	if failed > 0 {
-		t.summary.add("with the race detector: %s failed", say.Count(failed, "test"))
-		t.summary.add("The detector changes the timing of goroutines, which can expose an ordinary bug.")
-	}
-	if len(raced) > 0 {
-		t.summary.add("data races: reported in %s", say.Count(len(raced), "test"))
-		if costs := t.lab.costOfRaces(raced); costs != "" && !t.lab.isProject() {
-			t.summary.add("%s", costs)
-		}
+	t.summary.add("data races: reported in %s", say.Count(len(raced), "test"))
+	if costs := t.lab.costOfRaces(raced); costs != "" && !t.lab.isProject() {
+		t.summary.add("%s", costs)
 	}
 }
 
