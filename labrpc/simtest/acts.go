@@ -103,20 +103,25 @@ func (r *run) actsOf(node int, until time.Duration) []act {
 
 // latestAndRarest orders acts by importance. The latest ones show what led to the failure, but they are often routine,
 // and the cause may be something that the node did only once, long before. So the latest and the rarest take turns.
-// Among equals, the act that changes more variables comes first.
+// Among equals, the act that changes more variables comes first. Each function gets one place before any gets a second.
 func latestAndRarest(acts []act) (ordered []act) {
 	latest := func(a, b act) int { return cmp.Compare(b.moment.At, a.moment.At) }
 	rarest := func(a, b act) int { return cmp.Compare(a.times, b.times) }
 	largest := func(a, b act) int {
 		return cmp.Or(cmp.Compare(len(b.Changes), len(a.Changes)), earlierFirst(b, a), cmp.Compare(b.order, a.order))
 	}
+	places := make(map[string]int) // by function
+	leastShown := func(a, b act) int { return cmp.Compare(places[a.Place.Func], places[b.Place.Func]) }
 	for left := slices.Clone(acts); len(left) > 0; left = left[1:] {
 		first, second := latest, rarest
 		if len(ordered)%2 == 1 {
 			first, second = rarest, latest
 		}
-		slices.SortFunc(left, func(a, b act) int { return cmp.Or(first(a, b), second(a, b), largest(a, b)) })
+		slices.SortFunc(left, func(a, b act) int { return cmp.Or(leastShown(a, b), first(a, b), second(a, b), largest(a, b)) })
 		ordered = append(ordered, left[0])
+		if function := left[0].Place.Func; function != "" {
+			places[function]++
+		}
 	}
 	return ordered
 }

@@ -83,6 +83,9 @@ func TestRareActsComeEarly(t *testing.T) {
 		texts = append(texts, a.Text)
 	}
 	require.Equal(t, []string{"pings", "avoids", "replies", "forms", "stabilises"}, texts)
+
+	acts[3].Place.Func, acts[4].Place.Func = "Ping", "Ping"
+	require.Equal(t, "replies", latestAndRarest(acts)[4].Text, "a function's second act comes last")
 }
 
 func TestALongStoryIsFoldedBeforeItIsCut(t *testing.T) {
