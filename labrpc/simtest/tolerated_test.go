@@ -10,7 +10,7 @@ import (
 	"distlabs/labrpc/simtest"
 )
 
-func TestSchedulesTolerateNothing(t *testing.T) {
+func TestSchedulesTolerateOnlyOnRequest(t *testing.T) {
 	if labrpc.RaceEnabled {
 		t.Skip("Explore follows no schedules under the race detector")
 	}
@@ -25,7 +25,9 @@ func TestSchedulesTolerateNothing(t *testing.T) {
 		s.Play(n.world.Net())
 	}
 	script := func(n nodes) { inScript = append(inScript, n.tolerate) }
-	simtest.Explore(t, 1, func(t *testing.T) { simtest.RunNodes(t, simtest.Options{Nodes: 1}, start, follow, script) })
-	require.Equal(t, []uint{5}, inScript)
-	require.Equal(t, []uint{0}, inSchedules)
+	test := func(t *testing.T) { simtest.RunNodes(t, simtest.Options{Nodes: 1}, start, follow, script) }
+	simtest.ExploreTolerantly(t, 1, test)
+	simtest.Explore(t, 1, test)
+	require.Equal(t, []uint{5, 5}, inScript)
+	require.Equal(t, []uint{5, 0}, inSchedules)
 }
