@@ -295,7 +295,7 @@ func expectLastNodeKeepsKeys(t *testing.T) {
 // interruptRequest runs operation, and runs change between the sending and the arrival of the run's first request with
 // this method. It returns when both have finished. Failures refer to the operation by name.
 func interruptRequest(c *chordtest.Ring, rule, name, method string, operation, change func()) {
-	c.Net().SetLinks(labrpc.Link{Delay: labrpc.Fixed(2 * peertest.Pause)}) // long enough for WaitFor to notice
+	c.Net().SetLinks(labrpc.Link{Delay: labrpc.Fixed(10 * ms)})
 	c.While(func() { c.Within(rule, name, time.Minute, operation) }, func() {
 		c.WaitFor(rule, fmt.Sprintf("a %s for %s", method, name), 20*time.Second, func() bool {
 			return len(c.Past.Sent(method)) > 0

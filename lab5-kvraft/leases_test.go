@@ -138,9 +138,7 @@ func TestRestartedServerKeepsTheLease5C(t *testing.T) {
 
 // watchState waits until a server's state satisfies a condition, but for no more than three election timeouts.
 func watchState(c *cluster, server labrpc.NodeID, condition func(term raftapi.Term, isLeader bool) bool) {
-	for deadline := c.Now() + 3*c.Timeout(); c.Now() < deadline && !condition(c.GetState(server)); {
-		c.Sleep(5 * ms)
-	}
+	c.Await(3*c.Timeout(), func() bool { return condition(c.GetState(server)) })
 }
 
 // A leader that holds a lease must answer thousands of reads without sending extra messages. It must not wait for its

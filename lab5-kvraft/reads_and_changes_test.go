@@ -46,9 +46,7 @@ func expectRemovedLeaderDoesNotCount(c *cluster) {
 		config := rafttest.ConfigOn(c.Net().Disk(old), c.Servers())
 		return !slices.Contains(config.Old, old)
 	}
-	for deadline := c.Now() + 3*time.Second; !hasLeft() && c.Now() < deadline; {
-		c.Sleep(ms)
-	}
+	c.Await(3*time.Second, hasLeft)
 	separate(c, old, members[0])
 	readFromOldLeader(c, old, c.Others(old, members[0]))
 	c.User(0).ChangeServers(members...)

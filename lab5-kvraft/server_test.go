@@ -279,10 +279,8 @@ func TestAnotherCommandStandsThere5A(t *testing.T) {
 		// replace overwrites the request's entry with server 1's. It does so as soon as server 0 has logged the
 		// command, because a handler that has timed out can no longer confuse the two.
 		replace := func(s *stage, waits *kvtest.Asked) {
-			before, deadline := s.Log(0).Last(), s.Now()+time.Second
-			for s.Log(0).Last() == before && s.Now() < deadline {
-				s.Sleep(5 * time.Millisecond)
-			}
+			before := s.Log(0).Last()
+			s.Await(time.Second, func() bool { return s.Log(0).Last() != before })
 			s.Log(0).Follow(s.Log(1))
 			if name == "elected again" {
 				s.Log(0).Lead(3)

@@ -1,7 +1,7 @@
 package clockstest
 
 // Slips is a set of mistakes that leave the algorithm working. The graded tests that aren't about such a mistake
-// tolerate it, so that it doesn't cost the whole part. Random schedules never tolerate any.
+// tolerate it, so that it doesn't cost the whole part. The random schedules of "lab test" tolerate none.
 type Slips uint
 
 const (

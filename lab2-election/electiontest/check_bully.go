@@ -88,7 +88,9 @@ func (c *bullyChecker) takeOver(e *trace.Event) *trace.RuleError {
 	if c.owed[pair] == 0 {
 		return c.unaskedTakeOver(e)
 	}
-	c.owed[pair]--
+	if !c.tolerate.has(ExtraTakeOvers) {
+		c.owed[pair]--
+	}
 	return nil
 }
 

@@ -45,10 +45,8 @@ func (b *PlayedProcess) Got(kind string) (n int) {
 // rule if that takes too long.
 func (b *PlayedProcess) WaitFor(rule, kind string) {
 	limit := 8 * b.c.quiet
-	for deadline := b.c.Now() + limit; b.Got(kind) == 0; b.c.Sleep(b.c.Config.Bound / 2) {
-		if b.c.Now() >= deadline {
-			b.c.Fail(b.notReceived(rule, kind, limit))
-		}
+	if !b.c.Await(limit, func() bool { return b.Got(kind) > 0 }) {
+		b.c.Fail(b.notReceived(rule, kind, limit))
 	}
 }
 

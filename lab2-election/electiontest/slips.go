@@ -9,7 +9,7 @@ import (
 )
 
 // Slips is a set of mistakes that leave the algorithm working. The graded tests that aren't about such a mistake
-// tolerate it, so that it doesn't cost the whole part. Random schedules never tolerate any.
+// tolerate it, so that it doesn't cost the whole part. The random schedules of "lab test" tolerate none.
 type Slips uint
 
 const (
@@ -29,9 +29,12 @@ const (
 	UnorderedLists
 	// BroadcastResult lets the initiator send its COORDINATOR directly to any process (2C).
 	BroadcastResult
+	// ExtraTakeOvers lets a process answer one ELECTION with several TAKE-OVERs. Only the graded random schedules
+	// tolerate this (2B).
+	ExtraTakeOvers
 
-	// AnySlip contains all of the above.
-	AnySlip = ^Slips(0)
+	// AnySlip contains all of the above except ExtraTakeOvers.
+	AnySlip = ^ExtraTakeOvers
 )
 
 func (s Slips) has(slip Slips) bool { return s&slip != 0 }

@@ -3,7 +3,7 @@ package chordtest
 import "distlabs/lab3-chord/chordapi"
 
 // Slips is a set of mistakes that leave the algorithm working. The graded tests that aren't about such a mistake
-// tolerate it, so that it doesn't cost the whole part. Random schedules never tolerate any.
+// tolerate it, so that it doesn't cost the whole part. The random schedules of "lab test" tolerate none.
 type Slips uint
 
 const (

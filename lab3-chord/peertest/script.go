@@ -49,9 +49,9 @@ func (s *Script) Got(method string) int { return len(s.Arrivals(method)) }
 // a time limit, rule is violated.
 func (s *Script) WaitFor(rule, method string) {
 	const limit = 20 * time.Second
-	s.World.Until(limit, time.Millisecond, func() bool { return s.Got(method) > 0 }, func() *trace.RuleError {
-		return s.World.Rules.Broken(rule, "node %d received no %s within %s", s.Node, method, Seconds(limit))
-	})
+	if !s.World.Await(limit, func() bool { return s.Got(method) > 0 }) {
+		s.World.FailLate(s.World.Rules.Broken(rule, "node %d received no %s within %s", s.Node, method, Seconds(limit)))
+	}
 }
 
 // Arrivals returns the arrivals of the requests with a method.

@@ -40,14 +40,15 @@ func TestRandomSchedules5D(t *testing.T) {
 // After an initial Put, the test tries random schedules in which shards move between two groups and client requests
 // are reordered or lost. To each client, the service must look like a single server.
 func TestRandomSchedules5E(t *testing.T) {
-	simtest.Explore(t, 2000, func(t *testing.T) { runGroups(t, 2, options{Servers: 3, Clients: 2}, putFirst) })
+	o := tolerant(options{Servers: 3, Clients: 2})
+	simtest.ExploreTolerantly(t, 2000, func(t *testing.T) { runGroups(t, 2, o, putFirst) })
 }
 
 func anySchedule(t *testing.T, o options) { anyScheduleAfter(t, o, putFirst) }
 
 // anyScheduleAfter runs first, and then tries random schedules on a new service with the same options.
 func anyScheduleAfter(t *testing.T, o options, first func(*cluster)) {
-	simtest.Explore(t, 2500, func(t *testing.T) { run(t, o, first) })
+	simtest.ExploreTolerantly(t, 2500, func(t *testing.T) { run(t, tolerant(o), first) })
 }
 
 func putFirst(c *cluster) { c.User(0).Put("x", "first") }
