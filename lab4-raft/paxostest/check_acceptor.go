@@ -94,7 +94,7 @@ func (j *checker) checkRefusal(e *trace.Event, a *acceptor, r reply) *trace.Rule
 	switch {
 	case a.highest <= r.number && !twice:
 		return refusedWithoutReason(e, r)
-	case r.highest < r.before.promised || r.highest > a.highest:
+	case r.highest < r.before.promised && !j.tolerate.has(VagueRefusals), r.highest > a.highest:
 		return refusedWithWrongNumber(e, r)
 	}
 	return nil

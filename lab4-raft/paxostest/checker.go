@@ -38,6 +38,8 @@ func (b *Bench) majority(n int) bool { return 2*n > len(b.Acceptors) }
 // Propose.
 type checker struct {
 	Bench
+	tolerate Slips // set before the first event
+
 	calls   map[int64]*call // by the number of the call
 	replies map[int64]reply // by the event in which they were sent
 

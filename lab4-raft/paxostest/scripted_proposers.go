@@ -19,7 +19,7 @@ import (
 func (s *Synod) Outbid(p, by labrpc.NodeID, proposals int) {
 	s.WaitUntilSent(p, prepareMethod, 1)
 	enough := s.Now() + patience/4
-	for accepts := 0; ; s.Sleep(time.Millisecond) {
+	for accepts := 0; ; {
 		begun := s.sent.proposals(int(p))
 		if len(begun) >= proposals {
 			s.expectRandomPauses(p, begun)
@@ -37,6 +37,9 @@ func (s *Synod) Outbid(p, by labrpc.NodeID, proposals int) {
 			accepts = now
 			s.obtainPromises(by, s.sent.largestNumber()+1000)
 		}
+		s.Await(time.Second, func() bool {
+			return s.Sent(p, acceptMethod) > accepts || len(s.sent.proposals(int(p))) > len(begun)
+		})
 	}
 }
 

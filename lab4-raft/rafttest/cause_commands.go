@@ -19,6 +19,30 @@ func skippedCommand(p labrpc.NodeID, command any) *trace.RuleError {
 		Because("A server must apply every committed command without skipping any.")
 }
 
+// twoClaims describes two servers that have reported themselves as the leader of a term. If only Start has said so,
+// its result is wrong, and the election may have been right.
+func twoClaims(first, second leadClaim, term raftapi.Term) (b *trace.RuleError) {
+	if second.denied {
+		first, second = second, first
+	}
+	switch {
+	case first.denied:
+		b = Rules.Broken(LeaderTakesCommands,
+			"Start on server %d returned isLeader = true with term %d, but GetState on the same server then reported "+
+				"that it wasn't the leader of that term; server %d also claims to lead it",
+			first.server, term, second.server)
+	case first.method == second.method:
+		b = Rules.Broken(ElectionSafety, "servers %d and %d both report in %s that they are the leader of term %d",
+			first.server, second.server, first.method, term)
+	default:
+		b = Rules.Broken(ElectionSafety,
+			"%s on server %d and %s on server %d both report that their server is the leader of term %d",
+			first.method, first.server, second.method, second.server, term)
+	}
+	b.Nodes = []int{int(first.server), int(second.server)}
+	return b
+}
+
 // A slowCommand describes a command that took longer than its share of a limit.
 type slowCommand struct {
 	text  string // for the end of a sentence

@@ -26,10 +26,15 @@ func committedBeyondLeader(e *trace.Event, m *serverView, index, limit raftapi.I
 	return m.withRequest(b, anyRequest)
 }
 
-func committedBeforeOwnDisk(e *trace.Event, m *serverView, index raftapi.Index, did string) *trace.RuleError {
+// committedBeforeOwnDisk describes a leader that has counted itself for the entry at index unsaved.
+func committedBeforeOwnDisk(e *trace.Event, m *serverView, index, unsaved raftapi.Index, did string) *trace.RuleError {
+	entry := "this entry"
+	if unsaved != index {
+		entry = fmt.Sprintf("the entry that commits it, at index %d,", unsaved)
+	}
 	b := Rules.BrokenAt(PersistBeforePromise, e,
-		"server %d, the leader of term %d, %s index %d before this entry was on its own disk",
-		m.id, m.leads.term, did, index).
+		"server %d, the leader of term %d, %s index %d before %s was on its own disk",
+		m.id, m.leads.term, did, index, entry).
 		Because("The leader must have an entry on its own disk before counting itself towards the majority.")
 	b.Show(nil,
 		"Save does not wait for the disk, but messages sent afterwards do: "+

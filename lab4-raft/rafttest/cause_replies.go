@@ -8,6 +8,7 @@ import (
 
 	"distlabs/lab4-raft/raftapi"
 	"distlabs/labrpc"
+	"distlabs/labrpc/trace"
 )
 
 // The functions in this file describe a wrong reply to a scripted server, which expect.go has found.
@@ -163,13 +164,27 @@ func fields(v any) string {
 }
 
 // failEntry fails the test because a server didn't accept a heartbeat that follows an entry, or did if want is false.
-func (c *Cluster) failEntry(rule string, server labrpc.NodeID, index raftapi.Index, term raftapi.Term, want bool) {
+func (c *Cluster) failEntry(
+	rule string, asked *call, server labrpc.NodeID, index raftapi.Index, term raftapi.Term, want bool,
+) {
 	did, should := "didn't accept", "should"
 	if !want {
 		did, should = "accepted", "should not"
 	}
-	last, _ := c.lastAsked()
-	c.fail(last.evidence(), rule,
+	c.fail(asked.evidence(), rule,
 		"server %d %s a heartbeat with PrevLogIndex %d and PrevLogTerm %d, although its log %s contain that entry",
 		server, did, index, term, should)
+}
+
+// resent describes a request with entries or a snapshot that a scripted server has already acknowledged.
+func resent(e *trace.Event, r *request, acknowledged raftapi.Index, situation string) *trace.RuleError {
+	what := fmt.Sprintf("entries from index %d on", r.index+1)
+	if r.kind == installRequest {
+		what = fmt.Sprintf("a snapshot up to index %d", r.index)
+	}
+	b := Rules.BrokenAt(MatchGoesForward, e,
+		"server %d had acknowledged all entries up to index %d, but server %d, the leader of term %d, sent it %s",
+		r.to, acknowledged, r.from, r.term, what)
+	b.Show(nil, "%s", situation)
+	return b
 }

@@ -86,14 +86,17 @@ func (s *view) checkCommitIndex(
 	}
 	config, _ := s.config(m)
 	leads := m.leads != nil && m.leads.term == term
-	onDisk := s.noDisks || m.durable.last().index >= index
 	switch {
 	case isOnlyServer(config, m.id):
 		return committedUnsavedAlone(e, m, index, did)
 	case !leads:
 		return committedBeyondLeader(e, m, index, limit, did)
-	case !onDisk && m.leads.reached(config, endless) >= index:
-		return committedBeforeOwnDisk(e, m, index, did)
+	}
+	// An entry from an earlier term is committed along with the first one from this term.
+	decisive := max(index, m.leads.own)
+	onDisk := s.noDisks || m.durable.last().index >= decisive
+	if !onDisk && m.leads.reached(config, endless) >= decisive {
+		return committedBeforeOwnDisk(e, m, index, decisive, did)
 	}
 	return s.committedWithoutMajority(e, m, index, did)
 }
@@ -160,6 +163,9 @@ const sentCommitLimit = 150 * time.Millisecond
 // same term and configuration. A leader may send a smaller commitIndex if it is only the last index that the follower
 // is known to have, or if it repeats an earlier request without a reply (§5.3).
 func (s *view) checkCommitRises(e *trace.Event, m *serverView, r *request) *trace.RuleError {
+	if s.o.Tolerate.has(FallingCommit) {
+		return nil
+	}
 	key := [2]int{m.id, r.to}
 	sent := s.sentCommits[key]
 	config, at := s.config(m)

@@ -64,6 +64,14 @@ func TestJudgeOfCommits(t *testing.T) {
 			s.cache(0, func(*saved) {})
 			s.applies(0, 1, rafttest.Command(1, 1))
 		}, rafttest.PersistBeforePromise},
+		{"an earlier term's entry is committed along with one that the leader hasn't saved", func(s *history) {
+			s.elects(0, 1, 1)
+			s.appendsOwn(0, 1)
+			s.elects(0, 2, 1)
+			s.disks[0].Log = entries(1, 1, 2)
+			s.replicates(0, 1, 2, 0, 1)
+			s.applies(0, 1, rafttest.Command(1, 1))
+		}, rafttest.PersistBeforePromise},
 		{"a majority without the leader has the entry on disk", func(s *history) {
 			s.elects(0, 1, 1)
 			s.disks[0].Log = entries(1, 1)

@@ -78,7 +78,9 @@ func (s *view) checkRequestTerm(e *trace.Event, m *serverView, r *request) *trac
 		return ledWithoutElection(e, m, r)
 	}
 	if h := m.deposed(r.term); h != nil && e.At-h.at > stepDownLimit {
-		return ledAfterLargerTerm(e, m, r, h)
+		if !s.o.Tolerate.has(StaleRetries) || !s.retries(r) {
+			return ledAfterLargerTerm(e, m, r, h)
+		}
 	}
 	return nil
 }

@@ -117,18 +117,21 @@ func (p *Peer) WaitForSnapshot() raftapi.InstallSnapshotArgs {
 	})
 }
 
-// await waits for the first recorded request for which cond returns true.
+// await waits for the first recorded request for which cond returns true. It returns as soon as the request has
+// arrived, so that the test's next step comes before any later request.
 func await[A any](p *Peer, rule, what string, kept *[]A, cond func(A) bool) (args A) {
-	p.c.waitAny(func() lack {
-		for _, a := range heard(p, kept) {
-			if cond(a) {
-				args = a
-				return lack{}
-			}
+	hasArrived := func() bool {
+		all := heard(p, kept)
+		i := slices.IndexFunc(all, cond)
+		if i >= 0 {
+			args = all[i]
 		}
+		return i >= 0
+	}
+	if !p.c.Await(p.c.patience(), hasArrived) {
 		what := fmt.Sprintf("the scripted server %d has not received %s%s%s", p.id, what, p.since(), p.aside())
-		return lack{rule: rule, what: what, among: Group{p.id}}
-	})
+		p.c.failWait(lack{rule: rule, what: what, among: Group{p.id}})
+	}
 	return args
 }
 
@@ -142,6 +145,34 @@ func (c *Cluster) firstVoteRequest(arrived raftapi.RequestVoteArgs) time.Duratio
 		}
 	}
 	return c.Now()
+}
+
+// ExpectNoResend waits for d. The test fails with a violation of [MatchGoesForward] if the peer is sent entries or a
+// snapshot that it has acknowledged. It fails at that instant, before the peer's reply can repair the leader's indexes.
+// situation describes what the test has done with an earlier reply.
+func (p *Peer) ExpectNoResend(acknowledged raftapi.Index, d time.Duration, situation string) {
+	end := p.c.Now() + d
+	seen := newView(CheckerOptions{Machines: len(p.c.up), Tolerate: MissingIndexes})
+	p.c.Check(trace.CheckerFunc(func(e *trace.Event) *trace.RuleError {
+		if e.Kind != trace.Send || e.Reply || e.To != int(p.id) || e.At > end {
+			return nil
+		}
+		seen.Observe(e) // decodes the message
+		r := seen.sentRequest
+		if r == nil || !r.repeats(acknowledged) {
+			return nil
+		}
+		return resent(e, r, acknowledged, situation)
+	}))
+	p.c.Sleep(d)
+}
+
+// repeats reports whether a request has entries up to this index, or a snapshot that ends no later.
+func (r *request) repeats(acknowledged raftapi.Index) bool {
+	if r.kind == installRequest {
+		return r.index <= acknowledged
+	}
+	return len(r.entries) > 0 && r.index < acknowledged
 }
 
 // WaitForElections waits until the peer has received vote requests of count

@@ -1,12 +1,13 @@
 package rafttest
 
 import (
+	"distlabs/lab4-raft/internal/solotest"
 	"distlabs/lab4-raft/raftapi"
 	"distlabs/labrpc"
 )
 
 // Slips is a set of mistakes that leave the algorithm working. The graded tests that aren't about such a mistake
-// tolerate it, so that it doesn't cost the whole part. Random schedules never tolerate any.
+// tolerate it, so that it doesn't cost the whole part. The random schedules of "lab test" tolerate none.
 type Slips uint
 
 const (
@@ -24,11 +25,39 @@ const (
 	// ClosedChannel lets a server close applyCh once its node has crashed, as the MIT labs ask.
 	ClosedChannel
 
-	// AnySlip contains all of the above.
-	AnySlip = ^Slips(0)
+	// The remaining slips only waste messages or time, but may show in few runs. Only the graded random schedules and
+	// their generated runs tolerate them. Generated runs tolerate no other slips, because those show in every run.
+
+	// ResentEntries lets a leader resend entries, or send a snapshot, that a follower has confirmed.
+	ResentEntries
+	// FallingCommit lets a leader send a smaller LeaderCommit than before.
+	FallingCommit
+	// UnevenHeartbeats lets a leader send too many heartbeats, or pause for up to ElectionMin.
+	UnevenHeartbeats
+	// StaleRetries lets a deposed leader keep retrying its old requests.
+	StaleRetries
+	// SlowCandidates lets a candidate request each vote only once, yield to a rival, restart its timer when it gets a
+	// reply, and take two timeouts to start the next election.
+	SlowCandidates
+
+	// Wasteful contains these remaining slips.
+	Wasteful = ResentEntries | FallingCommit | UnevenHeartbeats | StaleRetries | SlowCandidates
+	// AnySlip contains all other slips.
+	AnySlip = ^Wasteful
 )
 
 func (s Slips) has(slip Slips) bool { return s&slip != 0 }
+
+// forSolo returns the slips that a generated run tolerates.
+func (s Slips) forSolo() solotest.Slips {
+	return solotest.Slips{
+		ResentEntries:    s.has(ResentEntries),
+		FallingCommit:    s.has(FallingCommit),
+		UnevenHeartbeats: s.has(UnevenHeartbeats),
+		StaleRetries:     s.has(StaleRetries),
+		SlowCandidates:   s.has(SlowCandidates),
+	}
+}
 
 // fillIndexes sets the missing indexes of the entries that follow index prev.
 func fillIndexes(entries []raftapi.Entry, prev raftapi.Index) {

@@ -146,16 +146,8 @@ func TestLateAnswersChangeNothing4B(t *testing.T) {
 					c.WaitForProposal(last, c.Group(0))
 					acknowledged = last.Index
 				}
-				c.Peer(1).Forget() // now the leader has the acknowledgement of server 1
-				c.Sleep(500 * ms)  // now the late reply has arrived
-				for _, a := range c.Peer(1).Appends() {
-					if len(a.Entries) > 0 && a.PrevLogIndex < acknowledged {
-						c.Failf(rafttest.MatchGoesForward,
-							"server 1 had acknowledged all entries up to index %d to the leader of term %d, but "+
-								"after %s to an older request arrived late, the leader sent entries from index %d on",
-							acknowledged, a.Term, tc.reply, a.PrevLogIndex+1)
-					}
-				}
+				// The leader has server 1's acknowledgement, and the late reply arrives during this wait.
+				c.Peer(1).ExpectNoResend(acknowledged, 500*ms, "the reply to an older request, "+tc.reply+", arrived late")
 			})
 		})
 	}
@@ -256,8 +248,9 @@ func TestOldLeaderFinishesACommit4B(t *testing.T) {
 			})
 			return sent || !c.Leads(old)
 		}
-		c.WaitFor(rafttest.LeaderReplicates, "the request with the new command to two followers",
-			rafttest.Patience*c.Timeout(), sentOrDeposed)
+		if limit := rafttest.Patience * c.Timeout(); !c.Await(limit, sentOrDeposed) {
+			c.Failf(rafttest.LeaderReplicates, "server %d didn't send its new command to %v within %v", old, near, limit)
+		}
 		c.Sleep(10 * ms) // the near servers have it, and their replies are on their way
 		for _, p := range near {
 			c.Cut(old, p)

@@ -58,14 +58,16 @@ func commitFirst(c *cluster) { c.Commit("first") }
 
 // anySchedule runs a test and then random schedules. The runs of a grading have different ones.
 func anySchedule(t *testing.T, events int, o options, first func(*cluster)) {
-	simtest.Explore(t, events, func(t *testing.T) { run(t, o, first) })
+	o.Tolerate = rafttest.Wasteful
+	simtest.ExploreTolerantly(t, events, func(t *testing.T) { run(t, o, first) })
 }
 
 // generated makes the generated runs of a test that has passed so far. They give the server one input at a time, so the
 // race detector would find little in them. Those with pauses cost no points, and must be the end of the test.
 func generated(t *testing.T) {
 	if !t.Failed() && !labrpc.RaceEnabled {
-		t.Run("generated", func(t *testing.T) { run(t, options{Generated: rafttest.StepsPerSeed}, nil) })
+		graded := options{Generated: rafttest.StepsPerSeed, Tolerate: rafttest.Wasteful}
+		t.Run("generated", func(t *testing.T) { run(t, graded, nil) })
 	}
 	if !t.Failed() && !labrpc.RaceEnabled {
 		advice := options{Generated: rafttest.StepsPerSeed, Pauses: rafttest.PausesAdvise}

@@ -190,9 +190,7 @@ func TestLeaderSendsItsSnapshot4D(t *testing.T) {
 		// confirms nothing. A leader that doesn't wait for such slow replies may send no snapshot here.
 		c.Link(1, 0, labrpc.Link{Delay: labrpc.Fixed(600 * ms)})
 		refuseSnapshots(term + 6)
-		for end := c.Now() + 5*c.Timeout(); !hasRefused.Load() && c.Now() < end; {
-			c.Sleep(10 * ms)
-		}
+		c.Await(5*c.Timeout(), hasRefused.Load)
 		c.Peer(1).Answers(rafttest.Silent)
 		c.Link(1, 0, rafttest.Good)
 		term = c.MakeLeader(0, term+5)

@@ -104,3 +104,10 @@ func TestSkippedTermIsNotAnEarlyElection(t *testing.T) {
 		h.onGetState(4, false)
 	}))
 }
+
+func TestStartIsBlamedForItsResult(t *testing.T) {
+	require.Equal(t, leaderTakesCommands, ruleOf("4B", func(h *history) {
+		h.exchange(entries(1, empty, 0), 1, true)
+		h.onStartCommand("x", 1, 1, true)
+	}))
+}

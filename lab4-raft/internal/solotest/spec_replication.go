@@ -25,6 +25,15 @@ func (s *spec) onStartCommand(command any, index, term int, leads bool) {
 		s.showsNoLeader(leaderTakesCommands)
 		return
 	}
+	switch {
+	case term < s.term:
+		s.violates(termsNeverDecrease, "Start returned term %d, but your server was in term %d", term, s.term)
+	case term == s.term && !s.hasWon():
+		s.violates(leaderTakesCommands, "Start returned isLeader = true, but your server is not the leader of term %d",
+			term)
+	case term > s.term && s.servers > 1:
+		s.tell("Start returns term %d and isLeader = true", term)
+	}
 	s.onGetState(term, true)
 	endsBefore := func(log *entry) bool { return log.index == index-1 }
 	shortest := s.logs[0]
@@ -49,17 +58,19 @@ func (s *spec) sendsAsLeader(m request) {
 	switch {
 	case t == nil:
 		s.violates(followersArePassive, "your server has not won term %d since it started, but sent: %v", m.term, m)
-	case t.ended > 0 && s.now > t.ended+deposedLag:
+	case t.ended > 0 && s.now > t.ended+deposedLag && !(s.tolerate.StaleRetries && t.sent[m]):
 		s.violates(stepsDown, "your server has not been the leader for %v, but sent: %v", s.since(t.ended), m)
 	case m.last.term != m.term && !t.log.has(m.last):
 		s.violates(leaderAppendOnly,
 			"your server was elected with the log %v, but sent entries from the log %v. "+askAboutCopy, t.log, m.last)
 	case m.commit > s.mayCommit.index:
-		s.violates(s.ruleOfCommit(m.commit, commitRule), "your server has no evidence that the log is committed "+
-			"beyond index %d, but it sent: %v", s.mayCommit.index, m)
+		s.checkOwnDisk(m.commit, "your server sent LeaderCommit")
+		s.violates(commitRule, "your server has no evidence that the log is committed beyond index %d, but it sent: %v",
+			s.mayCommit.index, m)
 	}
 	s.promise(m.term, s.id)
 	if t.ended > 0 {
+		t.sent[m] = true
 		return
 	}
 	hasEntries := func(log *entry) bool { return log.has(m.last) }
@@ -84,12 +95,12 @@ func (s *spec) checkGoesForward(m request) {
 	if m.method == installSnapshot {
 		again = m.last.index <= l.certainMatch.index
 	}
-	if again && s.now > l.certainMatch.since+lag {
+	if again && s.now > l.certainMatch.since+lag && !s.tolerate.ResentEntries {
 		s.violates(matchGoesForward, "server %d had confirmed the log up to index %d, but your server sent it: %v",
 			m.to, l.certainMatch.index, m)
 	}
 	decreased := m.method == appendEntries && m.commit < min(l.sentCommit.index, m.last.index)
-	if decreased && s.now > l.sentCommit.since+lag {
+	if decreased && s.now > l.sentCommit.since+lag && !s.tolerate.FallingCommit {
 		s.violates(commitNeverDecreases, "your server had sent server %d the commit index %d, and then sent: %v",
 			m.to, l.sentCommit.index, m)
 	}
@@ -260,7 +271,8 @@ func (s *spec) onApply(a raftapi.ApplyMsg) {
 	case e.index < index && s.killedAt > 0:
 		return // Freedom: a write that ends after Kill may commit entries. The test no longer reads writes.
 	case e.index < index:
-		s.violates(s.ruleOfCommit(index, s.ruleOfRole()), "the service received index %d, but your server has no "+
+		s.checkOwnDisk(index, "the service received index")
+		s.violates(s.ruleOfRole(), "the service received index %d, but your server has no "+
 			"evidence that the log is committed beyond index %d", index, e.index)
 	case e == s.assumedNoOp:
 		s.violatesByAssumption("the service received the command %v at this index", a.Command)

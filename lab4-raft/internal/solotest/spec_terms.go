@@ -162,6 +162,7 @@ func (s *spec) onAnswer(m request, sent time.Duration, r reply) {
 	if !current {
 		return
 	}
+	s.mayDawdle()
 	l := &s.links[m.to]
 	switch {
 	case r.yes && m.method == requestVote:
