@@ -43,6 +43,7 @@ func (c *Cluster) follow(s *explore.Scheduler) {
 			Do: func(string) { c.Reconnect(id) }})
 	}
 	s.OfferAllCrashPoints()
+	s.Least = ms // otherwise all calls of a short run would seem to happen at once
 	s.Longest = 20 * time.Second
 	s.Play(net)
 

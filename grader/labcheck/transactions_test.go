@@ -1,0 +1,55 @@
+package labcheck
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"distlabs/grader/labcheck/recipe"
+	"distlabs/grader/marks"
+	"distlabs/grader/runner/runnertest"
+	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/tool/testrun"
+)
+
+// The tests of 5T repeat a scenario many times, and know none of the messages. Their failures must still get a short
+// run, also if a call never returns, or if a node crashed in the middle of its work.
+func TestCostlyTransactionsGetShortRuns(t *testing.T) {
+	runnertest.Costly(t)
+	cases := map[string]struct {
+		test  string
+		story string // a step that the failure needs
+	}{
+		"T01-write-skew":               {"TestCrossing5T", "begin"},
+		"T06-deadlock":                 {"TestCrossing5T", "begin"},
+		"T13-decision-is-not-saved":    {"TestShardCrashes5T", "just after sending"},
+		"T19-single-server":            {"TestOneClient5T", "shard a: "},
+		"T20-locks-the-whole-shard":    {"TestDeadShards5T", "crash"},
+		"T31-clerk-releases-the-locks": {"TestClientCrashes5T", "client 4: crash"},
+	}
+	course := theCourse(t)
+	lab, err := marks.FindLab(course.Labs, "lab5-kvraft")
+	require.NoError(t, err)
+	mutants, err := recipe.Mutants(course, lab)
+	require.NoError(t, err)
+	mutants = slices.DeleteFunc(mutants, func(m recipe.Mutant) bool { return cases[m.Name].test == "" })
+	require.Len(t, mutants, len(cases))
+	binary := binariesOf(t, course, lab, mutants)
+	for _, m := range mutants {
+		t.Run(m.Name, func(t *testing.T) {
+			bin := binary(m)
+			p := &testrun.Process{Lab: lab.Dir, Test: cases[m.Name].test, Seed: 1, Binary: bin.Path, Dir: bin.Dir}
+			defer p.Stop()
+			short, err := p.Ask(simtest.Request{Seed: 1, Script: true, Shrink: simtest.ShortBudget})
+			require.NoError(t, err)
+			story := strings.Join(short.Story, "\n")
+			require.True(t, short.IsShort(), story)
+			require.Equal(t, m.Breaks, short.Failure.Rule)
+			require.Equal(t, short.Repeated, short.Failed, "the short schedule fails each time")
+			require.LessOrEqual(t, len(short.Steps), 25, story)
+			require.Contains(t, story, cases[m.Name].story)
+		})
+	}
+}
