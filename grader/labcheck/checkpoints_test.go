@@ -67,7 +67,7 @@ func checkCheckpoints(t *testing.T, suite *runner.Suite, stages []stage) {
 			assert.True(t, hasDataRace(t, before, s.checkpoint), "%v find no race in %s", s.checkpoint, previous.name)
 			assert.False(t, hasDataRace(t, after, s.checkpoint), "%s has a data race", s.name)
 		} else {
-			failure := firstFailure(t, before, s.checkpoint, nil)
+			failure := firstFailure(t, before, s.checkpoint, nil).text
 			if assert.NotEmpty(t, failure, "%v already pass on %s", s.checkpoint, previous.name) {
 				t.Logf("%s fails %s", previous.name, failure)
 			}

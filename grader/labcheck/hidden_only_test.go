@@ -12,6 +12,7 @@ import (
 
 	"distlabs/grader/labcheck/recipe"
 	"distlabs/grader/marks"
+	"distlabs/grader/runner"
 	"distlabs/grader/runner/runnertest"
 	labcourse "distlabs/labrpc/course"
 	"distlabs/labrpc/simtest"
@@ -34,35 +35,20 @@ func TestCostlyStudentsFindMutants(t *testing.T) {
 		t.Run(lab.Dir, func(t *testing.T) {
 			public, err := course.PublicNames(lab)
 			require.NoError(t, err)
-			reference, err := course.Reference(lab)
-			require.NoError(t, err)
-			paths, err := recipe.MutantFiles(lab).Find(course)
-			require.NoError(t, err)
-			mutants := gradedMutants(t, lab, paths)
-			programs := make(map[string]map[string][]byte)
-			for _, m := range mutants {
-				programs[m.Name], err = m.Apply(reference)
-				require.NoError(t, err)
-			}
-			ungraded := ungradedMutants(t, lab)
-			for _, r := range ungraded {
-				programs[r.Name], err = r.Apply(reference)
-				require.NoError(t, err)
-			}
+			mutants, ungraded, binaryOf := mutantsForStudents(t, course, lab)
 			logHiddenOnly(t, lab, mutants)
-			binaryOf := buildForStudents(t, course, lab, reference, programs)
 
 			for _, r := range ungraded {
 				t.Run(r.Name, func(t *testing.T) {
 					failure := firstFailure(t, binaryOf(t, r.Name, false), r.List("caught-by"), nil)
-					require.Contains(t, failure, "("+r.Head["breaks"]+")")
+					require.Contains(t, failure.text, "("+r.Head["breaks"]+")")
 				})
 			}
 			for _, m := range mutants {
 				t.Run(m.Name, func(t *testing.T) {
 					// Without the detector, a data race shows only if two processors happen to be free.
 					bin := binaryOf(t, m.Name, m.Breaks == simtest.DataRace)
-					switch found := foundBy(t, lab, bin, public, m); {
+					switch found := foundBy(t, lab, bin, public, m).text; {
 					case found == "" && !isHiddenOnly(m):
 						t.Error(`the students' tests pass; extend one of them, or add a line "hidden-only: REASON"`)
 					case found != "" && isHiddenOnly(m):
@@ -74,6 +60,26 @@ func TestCostlyStudentsFindMutants(t *testing.T) {
 			}
 		})
 	}
+}
+
+// mutantsForStudents returns a lab's mutants, and a function that returns the students' tests with one of them.
+func mutantsForStudents(t *testing.T, course *runner.Course, lab *marks.Lab) (mutants []recipe.Mutant,
+	ungraded []*recipe.Recipe, binaryOf func(t *testing.T, name string, race bool) testrun.Binary) {
+	reference, err := course.Reference(lab)
+	require.NoError(t, err)
+	paths, err := recipe.MutantFiles(lab).Find(course)
+	require.NoError(t, err)
+	mutants, ungraded = gradedMutants(t, lab, paths), ungradedMutants(t, lab)
+	programs := make(map[string]map[string][]byte)
+	for _, m := range mutants {
+		programs[m.Name], err = m.Apply(reference)
+		require.NoError(t, err)
+	}
+	for _, r := range ungraded {
+		programs[r.Name], err = r.Apply(reference)
+		require.NoError(t, err)
+	}
+	return mutants, ungraded, buildForStudents(t, course, lab, reference, programs)
 }
 
 func isHiddenOnly(m recipe.Mutant) bool { return m.Head["hidden-only"] != "" }
@@ -129,14 +135,13 @@ func partsNamedBy(lab *marks.Lab, m recipe.Mutant) (parts []string) {
 	return parts
 }
 
-// foundBy runs the public and further tests of a mutant's parts, and describes the first failure. It returns "" if
-// all of them pass. The public tests that the mutant names and its entry in knownFailures run first, because they
-// usually fail at once. A hidden-only mutant gets only the default seeds in the other tests, which is enough to notice
-// an outdated line.
-func foundBy(t *testing.T, lab *marks.Lab, bin testrun.Binary, public map[string]bool, m recipe.Mutant) string {
+// foundBy runs the public and further tests of a mutant's parts, and returns the first failure. The public tests that
+// the mutant names and its entry in knownFailures run first, because they usually fail at once. A hidden-only mutant
+// gets only the default seeds in the other tests, which is enough to notice an outdated line.
+func foundBy(t *testing.T, lab *marks.Lab, bin testrun.Binary, public map[string]bool, m recipe.Mutant) finding {
 	named := slices.DeleteFunc(slices.Clone(m.CaughtBy), func(test string) bool { return !public[test] })
 	if len(named) > 0 {
-		if found := failureForStudents(t, bin, named); found != "" {
+		if found := failureForStudents(t, bin, named); found.text != "" {
 			return found
 		}
 	}
@@ -153,7 +158,7 @@ func foundBy(t *testing.T, lab *marks.Lab, bin testrun.Binary, public map[string
 			require.Contains(t, otherSeeds, known.seed, "students don't try the seed in knownFailures")
 			seeds = []uint64{known.seed}
 		}
-		if found := firstFailure(t, bin, []string{known.test}, seeds); found != "" {
+		if found := firstFailure(t, bin, []string{known.test}, seeds); found.text != "" {
 			return found
 		}
 	}
@@ -164,27 +169,39 @@ func foundBy(t *testing.T, lab *marks.Lab, bin testrun.Binary, public map[string
 }
 
 // failureForStudents is like firstFailure, with each test's default seed and then with otherSeeds.
-func failureForStudents(t *testing.T, bin testrun.Binary, tests []string) string {
-	if found := firstFailure(t, bin, tests, nil); found != "" {
+func failureForStudents(t *testing.T, bin testrun.Binary, tests []string) finding {
+	if found := firstFailure(t, bin, tests, nil); found.text != "" {
 		return found
 	}
 	return firstFailure(t, bin, tests, otherSeeds)
 }
 
-// firstFailure runs tests until one fails, and describes that run. It returns "" if all of them pass.
-func firstFailure(t *testing.T, bin testrun.Binary, tests []string, seeds []uint64) string {
+// A finding is a run that has failed. It is the zero value if all tests have passed.
+type finding struct {
+	text  string
+	test  string   // "" if the failure has ended the process
+	seeds []uint64 // the run's seed, or nil if it is the test's default
+}
+
+// firstFailure runs tests until one fails, and returns that run.
+func firstFailure(t *testing.T, bin testrun.Binary, tests []string, seeds []uint64) finding {
 	run := testrun.Tests{Tests: tests, Seeds: seeds, Limit: time.Hour, First: true, Long: true}
 	record, err := bin.Test(t.Context(), run)
 	require.NoError(t, err)
 	for _, result := range record.Results { // a test may have several runs, and continue after one has failed
 		if f := result.Failure; f != nil {
 			require.False(t, f.Cause.Ours(), "%s: %v", result.Test, f)
-			return fmt.Sprintf("%s with seed %d (%s)", result.Test, result.Seed, f.Rule)
+			found := finding{text: fmt.Sprintf("%s with seed %d (%s)", result.Test, result.Seed, f.Rule)}
+			found.test, _, _ = strings.Cut(result.Test, "/")
+			if seeds != nil {
+				found.seeds = []uint64{result.Seed}
+			}
+			return found
 		}
 	}
 	if record.Exit != 0 { // a panic leaves no result
 		require.Contains(t, record.Output, "=== RUN", record.Printed())
-		return "a test with " + record.State
+		return finding{text: "a test with " + record.State}
 	}
 	require.NotEmpty(t, record.Results, record.Printed())
 
@@ -195,5 +212,5 @@ func firstFailure(t *testing.T, bin testrun.Binary, tests []string, seeds []uint
 	if 0 < len(skipped) && len(skipped) < len(tests) {
 		return firstFailure(t, bin, skipped, seeds)
 	}
-	return ""
+	return finding{}
 }

@@ -53,7 +53,7 @@ func TestCostlyLockThatPolls(t *testing.T) {
 	})
 	for _, r := range mistakes {
 		t.Run(r.Name, func(t *testing.T) {
-			failure := firstFailure(t, binaryOf(t, r.Name, false), r.List("caught-by"), nil)
+			failure := firstFailure(t, binaryOf(t, r.Name, false), r.List("caught-by"), nil).text
 			require.Contains(t, failure, "AtMostOneHolder")
 		})
 	}

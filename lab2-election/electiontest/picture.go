@@ -50,7 +50,7 @@ func (c *Clients) states(p labrpc.NodeID) []explore.State {
 		return []explore.State{{Key: "queue", Value: simtest.NotFound, Known: true}}
 	}
 	var waiting []string
-	for _, q := range simtest.ValuesIn[labrpc.NodeID](field) {
+	for _, q := range simtest.ValuesIn[labrpc.NodeID](field.Value) {
 		waiting = append(waiting, fmt.Sprint(q))
 	}
 	queue := cmp.Or(strings.Join(waiting, ", "), "empty")

@@ -67,7 +67,7 @@ func registered(index any) explore.State {
 		return simtest.Holds[chordapi.File](t) && simtest.Holds[labrpc.NodeID](t)
 	}
 	if field, ok := simtest.FindField(index, "file", isCatalogue); ok {
-		state.Value, state.Source = peertest.Set(simtest.ValuesIn[labrpc.NodeID](field)), field.Source()
+		state.Value, state.Source = peertest.Set(simtest.ValuesIn[labrpc.NodeID](field.Value)), field.Source()
 	}
 	return state
 }

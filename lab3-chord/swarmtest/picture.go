@@ -104,7 +104,7 @@ func (m *Meeting) states(p labrpc.NodeID) []explore.State {
 func tracked(tracker any) explore.State {
 	state := explore.State{Key: "tracked peers", Value: simtest.NotFound, Known: true}
 	if field, ok := simtest.FindField(tracker, "swarm", simtest.Holds[labrpc.NodeID]); ok {
-		state.Value, state.Source = peertest.Set(simtest.ValuesIn[labrpc.NodeID](field)), field.Source()
+		state.Value, state.Source = peertest.Set(simtest.ValuesIn[labrpc.NodeID](field.Value)), field.Source()
 	}
 	return state
 }

@@ -50,7 +50,7 @@ func TestTheLogIsFoundInMemory(t *testing.T) {
 	type state struct{ entries map[int]*own }
 	type withPlaceholder struct {
 		raftapi.Raft
-		log, toSend []raftapi.Entry
+		logToSend, log []raftapi.Entry
 	}
 	type nested struct {
 		raftapi.Raft

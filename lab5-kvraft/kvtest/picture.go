@@ -22,8 +22,11 @@ const (
 	mostKeys = 1000 // in the last picture, which picks those that the violation names
 )
 
-// mostResults is the number of clients on a host whose last results a picture shows.
-const mostResults = 3
+// The number of clients on a host whose calls a picture shows.
+const (
+	fewCalls    = 6 // that haven't returned; the last picture has all of them
+	mostResults = 3
+)
 
 // The sources of states that the test sets.
 const (
@@ -146,8 +149,11 @@ func (c *Cluster) calls(host int) []explore.State {
 	var running, results []string
 	for _, k := range users {
 		if call := k.call.Load(); call != nil {
-			running = append(running, call.what)
+			running = append(running, fmt.Sprintf("%.60s", call.what))
 		}
+	}
+	if len(running) > fewCalls && !c.IsLastLook() {
+		running = append(running[:fewCalls], "…")
 	}
 	users = slices.DeleteFunc(users, func(k *User) bool { return k.returned == nil })
 	slices.SortStableFunc(users, func(a, b *User) int { return cmp.Compare(a.returned.at, b.returned.at) })
@@ -207,10 +213,11 @@ func (p *Play) picture(node labrpc.NodeID) []explore.State {
 		return p.calls()
 	}
 	count, last := 0, "none"
-	for _, r := range p.requests {
-		if r.Server == node {
-			count++
-			last = fmt.Sprintf("%.60v (client %d, serial %d)", r.Command, r.Command.Client, r.Command.Serial)
+	for i := len(p.requests) - 1; i >= 0; i-- {
+		if r := &p.requests[i]; r.Server == node {
+			if count++; count == 1 {
+				last = fmt.Sprintf("%.100v", &kvapi.DoArgs{Command: r.Command})
+			}
 		}
 	}
 	for _, c := range p.changes {

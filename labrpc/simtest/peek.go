@@ -22,8 +22,8 @@ const NotFound = "not found in your struct"
 const mostPeekDepth = 6
 
 // FindField returns the collection whose type matches, in the struct to which object points or in the student's structs
-// that it leads to. If there are several, exactly one of them must have hint in its path. It calls none of the student's
-// code.
+// that it leads to. If there are several, it returns the first one whose path contains hint, preferably as a whole name.
+// It calls none of the student's code.
 func FindField(object any, hint string, matches func(reflect.Type) bool) (Field, bool) {
 	root := reflect.Indirect(reflect.ValueOf(object))
 	if root.Kind() != reflect.Struct {
@@ -31,14 +31,15 @@ func FindField(object any, hint string, matches func(reflect.Type) bool) (Field,
 	}
 	search := fieldSearch{pkg: root.Type().PkgPath(), matches: matches, seen: make(map[structAddress]bool)}
 	search.walk(root, nil)
-	found := search.found
-	if len(found) > 1 {
-		found = slices.DeleteFunc(found, func(f Field) bool { return !strings.Contains(strings.ToLower(f.Path), hint) })
+	isOnly := func(Field) bool { return len(search.found) == 1 }
+	hasName := func(f Field) bool { return slices.Contains(strings.Split(strings.ToLower(f.Path), "."), hint) }
+	hasHint := func(f Field) bool { return strings.Contains(strings.ToLower(f.Path), hint) }
+	for _, fits := range []func(Field) bool{isOnly, hasName, hasHint} {
+		if i := slices.IndexFunc(search.found, fits); i >= 0 {
+			return search.found[i], true
+		}
 	}
-	if len(found) != 1 {
-		return Field{}, false
-	}
-	return found[0], true
+	return Field{}, false
 }
 
 // Source returns the label of a state that was read from the field.
@@ -126,8 +127,9 @@ func holds(t, wanted reflect.Type, depth int) bool {
 // isMachinery reports whether a struct belongs to the network, such as a ClientEnd, whose fields lead to all nodes.
 func isMachinery(t reflect.Type) bool { return t.PkgPath() == "distlabs/labrpc" }
 
-// ValuesIn returns the values of type T that a field contains. Those in maps are in no particular order.
-func ValuesIn[T any](f Field) (all []T) {
+// ValuesIn returns the values of type T in a field's value or in one of its elements. Those in maps are in no
+// particular order.
+func ValuesIn[T any](value reflect.Value) (all []T) {
 	wanted := reflect.TypeFor[T]()
 	var walk func(v reflect.Value, depth int)
 	walk = func(v reflect.Value, depth int) {
@@ -154,6 +156,6 @@ func ValuesIn[T any](f Field) (all []T) {
 			}
 		}
 	}
-	walk(f.Value, mostPeekDepth)
+	walk(value, mostPeekDepth)
 	return all
 }

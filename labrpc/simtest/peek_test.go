@@ -25,12 +25,12 @@ func TestFindField(t *testing.T) {
 	field, ok := FindField(n, "queue", Holds[labrpc.NodeID])
 	require.True(t, ok, "neither the cycle nor the network's structs count")
 	require.Equal(t, "lookup.swarms", field.Path)
-	require.ElementsMatch(t, []labrpc.NodeID{3, 5}, ValuesIn[labrpc.NodeID](field))
+	require.ElementsMatch(t, []labrpc.NodeID{3, 5}, ValuesIn[labrpc.NodeID](field.Value))
 
 	n.spare = struct{ waitQueue []peer }{[]peer{{7}}}
 	field, ok = FindField(n, "queue", Holds[labrpc.NodeID])
 	require.True(t, ok)
-	require.Equal(t, []labrpc.NodeID{7}, ValuesIn[labrpc.NodeID](field))
+	require.Equal(t, []labrpc.NodeID{7}, ValuesIn[labrpc.NodeID](field.Value))
 
 	_, ok = FindField(n, "table", Holds[labrpc.NodeID])
 	require.False(t, ok, "two fields match, and neither has the hint")

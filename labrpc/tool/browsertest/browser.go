@@ -34,23 +34,30 @@ type Tab struct {
 	blocked []string   // the messages about scripts, styles and other parts that the browser refused to use
 }
 
-// Open starts a Chromium that ends with t. It skips t if none is installed.
-func Open(t *testing.T) *Browser {
-	t.Helper()
-	if testing.Short() {
-		t.Skip("starts a browser; make test-all runs it")
-	}
-	path := ""
+// IsInstalled reports whether there is a Chromium, for a test that can do a part of its work without one.
+func IsInstalled() bool { return browserPath() != "" }
+
+// browserPath returns the path of a Chromium, or "".
+func browserPath() string {
 	// The first ones have no user interface, and start with much less processor time.
 	for _, name := range []string{
 		"chromium-headless-shell", "chrome-headless-shell",
 		"chromium", "chromium-browser", "google-chrome", "chrome",
 	} {
 		if found, err := exec.LookPath(name); err == nil {
-			path = found
-			break
+			return found
 		}
 	}
+	return ""
+}
+
+// Open starts a Chromium that ends with t. It skips t if none is installed.
+func Open(t *testing.T) *Browser {
+	t.Helper()
+	if testing.Short() {
+		t.Skip("starts a browser; make test-all runs it")
+	}
+	path := browserPath()
 	if path == "" {
 		t.Skip("Chromium is not installed")
 	}
