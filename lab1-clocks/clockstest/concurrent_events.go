@@ -50,6 +50,7 @@ func (c *Cast[S]) interleave(number func(S) uint64) {
 	}
 	var events []happened
 	seen := make(map[uint64]bool)
+	c.concurrent = nil
 	var latest uint64
 	event := func(what string, f func() S, message ...S) {
 		mu.Lock()
@@ -60,6 +61,7 @@ func (c *Cast[S]) interleave(number func(S) uint64) {
 		n := number(stamp)
 		mu.Lock()
 		events = append(events, happened{number: n, message: message, stamp: stamp})
+		c.concurrent = append(c.concurrent, n)
 		twice := seen[n]
 		seen[n] = true
 		latest = max(latest, n)
@@ -118,6 +120,7 @@ func (c *Cast[S]) expectCount(number func(S) uint64, numbers []uint64) {
 	if err == nil {
 		return
 	}
+	c.concurrent = untilMiscounted(numbers)
 	clock, message := c.construct(0), c.construct(1).Send()
 	sent := message.String()
 	var stamps []S
