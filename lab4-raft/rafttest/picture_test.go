@@ -57,12 +57,19 @@ func TestTheLogIsFoundInMemory(t *testing.T) {
 		state   *state
 		toApply []raftapi.ApplyMsg
 	}
+	type withSpare struct {
+		raftapi.Raft
+		log struct{ old, entries []own }
+	}
+	spare := new(withSpare)
+	spare.log.entries = []own{{1, "a"}, {term: 3}}
 	type unclear struct {
 		raftapi.Raft
 		a, b []raftapi.Entry
 	}
 	for field, rf := range map[string]raftapi.Raft{
 		"log":           &withPlaceholder{log: []raftapi.Entry{{}, {Term: 1, Command: "a"}, {Term: 3}}},
+		"log.entries":   spare,
 		"state.entries": &nested{state: &state{map[int]*own{2: {term: 3}, 1: {1, "a"}}}},
 	} {
 		states := logInMemory(rf, false)

@@ -22,8 +22,8 @@ const NotFound = "not found in your struct"
 const mostPeekDepth = 6
 
 // FindField returns the collection whose type matches, in the struct to which object points or in the student's structs
-// that it leads to. If there are several, it returns the first one whose path contains hint, preferably as a whole name.
-// It calls none of the student's code.
+// that it leads to. If there are several, it returns the longest one whose path contains hint, preferably as a whole
+// name. It calls none of the student's code.
 func FindField(object any, hint string, matches func(reflect.Type) bool) (Field, bool) {
 	root := reflect.Indirect(reflect.ValueOf(object))
 	if root.Kind() != reflect.Struct {
@@ -31,6 +31,7 @@ func FindField(object any, hint string, matches func(reflect.Type) bool) (Field,
 	}
 	search := fieldSearch{pkg: root.Type().PkgPath(), matches: matches, seen: make(map[structAddress]bool)}
 	search.walk(root, nil)
+	slices.SortStableFunc(search.found, func(a, b Field) int { return b.Value.Len() - a.Value.Len() })
 	isOnly := func(Field) bool { return len(search.found) == 1 }
 	hasName := func(f Field) bool { return slices.Contains(strings.Split(strings.ToLower(f.Path), "."), hint) }
 	hasHint := func(f Field) bool { return strings.Contains(strings.ToLower(f.Path), hint) }
