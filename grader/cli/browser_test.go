@@ -90,7 +90,7 @@ func madeUpReport(t *testing.T) *report.Report {
 		c.AddCommands()
 		if student == "cleo" {
 			const says = "Handed in on Friday, 2026-01-02 at 14:00, 2 h late (Friday at 12:00)."
-			c.Lateness = &marks.Lateness{Late: true, Points: 5, Says: says}
+			c.BeLate(&marks.Lateness{Late: true, Cost: 5, Says: says})
 		}
 		require.NoError(t, r.Student(c))
 		grades = append(grades, c)

@@ -51,7 +51,7 @@ func (ch chooser) Choose(h intake.Source, grade func(intake.Source) *marks.Grade
 	g := grades[&r.Candidates[r.Counted]]
 	r.keepKeys(g)
 	g.Choice = &r.Choice
-	g.Doubts = r.source.TimeRemarks // the choice holds the doubts about the history
+	g.TimeRemarks = r.source.TimeRemarks // the choice holds the doubts about the history
 	return g
 }
 
@@ -113,7 +113,7 @@ func (r *repository) forPreview() intake.Source {
 		h.Notes = slices.Clone(r.source.Notes)
 		for _, c := range r.Candidates {
 			penalty := fmt.Sprint("late penalty ", c.Penalty)
-			if c.Penalty == choose.Unlimited {
+			if c.Charge().IsClosed() {
 				penalty = "with work from after the closing time"
 			}
 			h.Notes = append(h.Notes, fmt.Sprintf("candidate %s, %s", c.Commit, penalty))

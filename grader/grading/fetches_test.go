@@ -316,7 +316,7 @@ func TestOutcomesWithoutFetches(t *testing.T) {
 			t.on(-1).push(best)
 			t.on(2).expectOf(t.main, 10, commits.Rewritten)
 			_, ifResetLate := choose.Instead(t.last.Choice, choose.OpenDoubts(t.last)[0])
-			require.Equal(t, 8, ifResetLate)
+			require.Equal(t, 8, ifResetLate.Points)
 		},
 		"a reset is graded before the deadline": func(t *term) {
 			t.on(-2).pushFiles(ten)

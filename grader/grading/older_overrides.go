@@ -41,14 +41,9 @@ func readCompletedOverrides(out string) (all []record.Override, changed bool, er
 // maximumOf returns a test's maximum in some results, even if the test is left out. It returns 0 if they lack the test.
 func maximumOf(test string, grades []*marks.Grade) int {
 	for _, g := range grades {
-		score, err := g.ScoreOf(test)
-		if err != nil {
-			continue
+		if score, err := g.ScoreOf(test); err == nil {
+			return score.AsRun().Max
 		}
-		if score.LeftOut() {
-			return score.ByHand.LeftOut
-		}
-		return score.Max
 	}
 	return 0
 }

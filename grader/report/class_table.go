@@ -81,10 +81,10 @@ type status struct {
 }
 
 const (
-	statusAbsent   = "absent"
-	statusByHand   = "by-hand"
-	statusNotFinal = "not-final"
-	statusUnclear  = "unclear"
+	statusAbsent     = "absent"
+	statusOverridden = "by-hand"
+	statusNotFinal   = "not-final"
+	statusUnclear    = "unclear"
 )
 
 var statuses = []status{
@@ -96,7 +96,7 @@ var statuses = []status{
 	{name: statusNotFinal, label: "held"},
 	{name: "late", label: "late", has: marks.IsLate},
 	{name: "corrected", label: "corrected", has: func(g *marks.Grade) bool { return g.Corrected != nil }},
-	{name: statusByHand, label: "decided by hand", has: func(g *marks.Grade) bool { return g.DecidedByHand() > 0 }},
+	{name: statusOverridden, label: "decided by hand", has: func(g *marks.Grade) bool { return g.OverriddenTests() > 0 }},
 	{name: statusUnclear, label: "ambiguous submission"},
 	{name: statusAbsent, label: "no submission"},
 }
@@ -234,7 +234,7 @@ func findingsOf(g *marks.Grade) (all []marks.Finding) {
 	}
 	for _, l := range lossesOf(g) {
 		switch l.kind {
-		case lostByHand, lostToCorrection, lostToLateness: // the row has separate labels for these
+		case lostToOverride, lostToCorrection, lostToLateness: // the row has separate labels for these
 		case pendingReview:
 			add(l.summary(g), marks.Broken)
 		default:
@@ -268,7 +268,7 @@ func (t *studentTable) rowWithout(g *marks.Grade) *studentRow {
 	}
 	t.choose(row, byStatus, status)
 	row.Findings = []marks.Finding{{What: t.Choices[byStatus][row.Has[byStatus][0]].Label, Verdict: v}}
-	if record.Absent(g) && g.DecidedByHand() > 0 {
+	if record.Absent(g) && g.OverriddenTests() > 0 {
 		t.addDecided(row, g)
 	}
 	if g.Provisional {
@@ -287,7 +287,7 @@ func (t *studentTable) addDecided(row *studentRow, g *marks.Grade) {
 		row.Keys[i-1] = part.Points                     // the name has no key yet
 		row.Cells[i-2].Text = strconv.Itoa(part.Points) // the name and the points have no cells
 	}
-	t.choose(row, byStatus, statusByHand)
+	t.choose(row, byStatus, statusOverridden)
 }
 
 // pointsKey returns the key of the column with the points. Bonus points decide only between equal points.

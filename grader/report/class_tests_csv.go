@@ -73,8 +73,8 @@ func appendScore(row []string, g *marks.Grade, t marks.TestScore) []string {
 		cause = g.Rejection.Cause
 	}
 	reason, before := "", ""
-	if t.ByHand != nil {
-		reason, before = t.ByHand.Reason, strconv.Itoa(t.ByHand.Was)
+	if t.Overridden != nil {
+		reason, before = t.Overridden.Reason, strconv.Itoa(t.Overridden.Was)
 	}
 	return append(row,
 		strconv.Itoa(t.Points), strconv.Itoa(t.Max), t.Verdict.String(),

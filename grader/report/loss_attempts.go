@@ -17,9 +17,9 @@ const notAttempted = "not attempted"
 // wasSkipped reports whether the student wrote no code for a part. Points show that there is code after all, unless the
 // staff awarded them.
 func wasSkipped(g *marks.Grade, part marks.PartScore) bool {
-	mayHavePassed := func(t marks.TestScore) bool { return t.ByHand == nil && t.Points+t.Withheld > 0 }
-	onlyByHand := g.Rejection == nil && part.Stubs && !slices.ContainsFunc(part.Tests, mayHavePassed)
-	return g.Unwritten(part) || onlyByHand
+	mayHavePassed := func(t marks.TestScore) bool { return t.Overridden == nil && t.Points+t.Withheld > 0 }
+	onlyOverridden := g.Rejection == nil && part.Stubs && !slices.ContainsFunc(part.Tests, mayHavePassed)
+	return g.Unwritten(part) || onlyOverridden
 }
 
 // wasAttempted is like [marks.Grade.Tried], but includes a bonus part whose code was written and earned nothing.

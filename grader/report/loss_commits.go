@@ -21,14 +21,14 @@ func commitLines(g *marks.Grade) (lines []string) {
 	if graded := c.Candidates[c.Counted].Commit; graded.ID != "" {
 		lines = append(lines, fmt.Sprintf("We graded %s%s.", graded, whyItCounts(g)))
 	}
-	if seenAt := c.Candidates[c.Counted].SeenAt; !seenAt.IsZero() && g.Lateness != nil && g.Lateness.Cost > 0 {
+	if seenAt := c.Candidates[c.Counted].SeenAt; !seenAt.IsZero() && !g.Charge().IsFree() {
 		lines = append(lines, fmt.Sprintf("We first saw this work on your default branch on %s.", format.Time(seenAt)))
 	}
 	isFull := choose.HasFullPoints(g)
 	for i, other := range c.Candidates {
 		switch {
 		case i == c.Counted, isFull && i > c.Counted:
-		case other.Penalty == choose.Unlimited:
+		case other.Charge().IsClosed():
 			lines = append(lines, fmt.Sprintf("We skipped %s, because it has work from after the closing time for %s.",
 				other.Commit, choose.GradedParts(g)))
 		case other.Scores == nil:

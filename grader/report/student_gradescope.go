@@ -124,7 +124,7 @@ func gradescopeOf(part marks.PartScore, ts marks.TestScore) gradescopeTest {
 func gradescopeOutput(g *marks.Grade) string {
 	return textOf(func(p printer) {
 		shown := withoutLaterResults(g)
-		if held, _ := shown.Held(); held == 0 {
+		if hidden, _ := shown.Undisclosed(); hidden == 0 {
 			p("%s", titleOf(shown))
 		}
 		writeSummary(shown, p)
@@ -135,27 +135,19 @@ func gradescopeOutput(g *marks.Grade) string {
 
 // withoutLaterResults returns a result without the outcomes of the tests that are disclosed after the deadline.
 func withoutLaterResults(g *marks.Grade) *marks.Grade {
-	if g == nil {
-		return nil
-	}
-	shown := withTests(g, func(_ marks.PartScore, t *marks.TestScore) {
-		if t.Tells == marks.TellLater && wasTested(g) {
-			*t = marks.TestScore{Test: t.Test, Max: t.Max, Held: true, Verdict: marks.Skipped}
+	shown := g.Clone()
+	for each := shown; each != nil; each = each.Other {
+		if !wasTested(each) {
+			continue
 		}
-	})
-	shown.Other = withoutLaterResults(g.Other)
-	if held, _ := shown.Held(); held == 0 {
-		return shown
+		withheld := each.Withheld // it may include the other result's lead
+		each.HideLaterResults(nil)
+		if hidden, _ := each.Undisclosed(); hidden == 0 {
+			each.Withheld = withheld
+		} else { // whether there is a second result, and which of the two counts, depends on the hidden outcomes
+			each.Other = nil
+			each.Base = ""
+		}
 	}
-	shown.AddUp()
-	if g.Corrected != nil {
-		shown.Correct(new(*g.Corrected))
-	}
-	if g.Lateness != nil {
-		shown.BeLate(new(*g.Lateness))
-	}
-	// Whether there is a second result, and which of the two counts, depends on the hidden outcomes.
-	shown.Other = nil
-	shown.Base = ""
 	return shown
 }

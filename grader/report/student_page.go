@@ -143,7 +143,7 @@ func (v gradeView) Explanations() []*explanation {
 func (v gradeView) Decided() (tests []testView) {
 	for _, part := range v.Parts {
 		for _, t := range part.Tests {
-			if t.ByHand != nil {
+			if t.Overridden != nil {
 				tests = append(tests, v.test(part, t))
 			}
 		}
@@ -250,7 +250,7 @@ func (v gradeView) Fold(part marks.PartScore) fold {
 // outcomeOf returns the words that follow "2 tests" in the summary of a fold.
 func outcomeOf(t marks.TestScore) string {
 	switch {
-	case t.Held:
+	case t.Undisclosed:
 		return "hidden until the deadline"
 	case t.OnlyRaced():
 		return "passed with a data race"

@@ -187,7 +187,7 @@ func testsOf(g *marks.Grade) string {
 			continue
 		}
 		for _, t := range part.Tests {
-			if t.Held || t.LeftOut() {
+			if t.Undisclosed || t.LeftOut() {
 				continue
 			}
 			all++
@@ -279,7 +279,7 @@ func briefFailures(g *marks.Grade, t marks.TestScore) string {
 // findings describes the failures and notes of a test.
 func findings(part marks.PartScore, t marks.TestScore) (lines []string) {
 	add := func(format string, args ...any) { lines = append(lines, fmt.Sprintf(format, args...)) }
-	if t.ByHand != nil {
+	if t.Overridden != nil {
 		add("%s", staffDecision(part, t))
 	}
 	for _, e := range t.Evidence {

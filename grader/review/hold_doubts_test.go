@@ -52,8 +52,8 @@ func TestADoubtHoldsOnlyPointsThatItCouldChange(t *testing.T) {
 	c.submit(c.ada, 2)
 	require.False(t, review.DependsOn(c.ada, doubt.Doubt{Kind: doubt.DayOnly, Penalty: 2}))
 	require.True(t, review.DependsOn(c.ada, doubt.Doubt{Kind: doubt.DayOnly, Penalty: 1}))
-	c.ada.Points, c.ada.Lateness.Points = 0, 1 // the penalty has taken everything
-	require.False(t, review.DependsOn(c.ada, doubt.Doubt{Kind: doubt.DayOnly, Penalty: 5}))
+	c.ada.BeLate(&marks.Lateness{Cost: 8}) // the penalty has taken everything
+	require.False(t, review.DependsOn(c.ada, doubt.Doubt{Kind: doubt.DayOnly, Penalty: 9}))
 
 	loose := doubt.Doubt{Kind: doubt.LooseFiles, About: []string{"greet.go"}}
 	require.False(t, review.DependsOn(review.ToyGrade(c.Lab, "dan", nil), loose))

@@ -288,7 +288,7 @@ func TestFallsWaitForTheQuestionAboutGroups(t *testing.T) {
 func TestAnAcceptedTimeLeavesTheClassPage(t *testing.T) {
 	c := uploadedClass(t).gradeAgain(func(c *toyClass) {
 		c.facts.RejectedTime = "now Monday, but these files were submitted on Sunday"
-		c.ada.Doubts = []string{c.facts.RejectedTime}
+		c.ada.TimeRemarks = []string{c.facts.RejectedTime}
 	})
 	c.requireHeld(review.NewTime.Reason())
 	c.confirm("ada")

@@ -47,18 +47,13 @@ func (r *Review) Standings(grades []*marks.Grade) ([]Standing, error) {
 			Student:  g.Student,
 			Person:   recorded.Identity(),
 			Points:   g.Points,
+			Deducted: g.Subtotal() - g.Points,
 			Grade:    g,
-			Missing:  record.Absent(g) && g.DecidedByHand() == 0,
+			Missing:  record.Absent(g) && g.OverriddenTests() == 0,
 			Listed:   recorded.Listed,
 			OnRoster: recorded.OnRoster,
 			Added:    recorded.Added,
 			HasNone:  people.Row{HandIn: recorded.HandIn}.HasNone(),
-		}
-		if g.Lateness != nil {
-			all[i].Deducted += g.Lateness.Points
-		}
-		if g.Corrected != nil {
-			all[i].Deducted += g.Corrected.Points
 		}
 		r.addFinality(&all[i], f)
 	}

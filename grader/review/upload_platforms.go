@@ -169,7 +169,7 @@ func (r *Review) stateOn(p *platform, i int, shown gradebookEntry) onPlatform {
 		studentKey: student.Key,
 		historyKey: p.key(student.Key, student.Person),
 		now:        shown,
-		today:      result{graded: record.Submitted(g), decidedByHand: g.DecidedByHand() > 0, basis: r.Current.BasisOf(g)},
+		today:      result{graded: record.Submitted(g), isOverridden: g.OverriddenTests() > 0, basis: r.Current.BasisOf(g)},
 		unlisted:   r.obstacleIn(p, g),
 	}
 	if known := r.Uploads.all.Histories[s.historyKey]; known != nil {

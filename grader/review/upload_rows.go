@@ -72,8 +72,8 @@ func (r *Review) commentFor(g *marks.Grade) string {
 	if !record.Submitted(g) {
 		sentences := []string{nothingSubmitted}
 		g.EachTest(func(t marks.TestScore) {
-			if t.ByHand != nil {
-				sentences = append(sentences, t.Test+", "+strings.TrimRight(t.ByHand.Says(t.Points, t.Max), ".")+".")
+			if t.Overridden != nil {
+				sentences = append(sentences, t.Test+", "+strings.TrimRight(t.Overridden.Says(t.Points, t.Max), ".")+".")
 			}
 		})
 		return InWorksheet.Replace(strings.Join(sentences, " "))

@@ -50,16 +50,16 @@ func TestAnUndecidedCommitCountsOnlyIfItCouldWin(t *testing.T) {
 func TestOnlyAPassedTestLiftsAWrongBranchHold(t *testing.T) {
 	for name, test := range map[string]struct {
 		points int
-		byHand *marks.ByHand
+		byHand *marks.Overridden
 		isHeld bool
 	}{
 		"failed":                {isHeld: true},
 		"passed":                {points: 2},
-		"awarded by the staff":  {points: 2, byHand: &marks.ByHand{}, isHeld: true},
-		"passed and overridden": {byHand: &marks.ByHand{Was: 2}},
+		"awarded by the staff":  {points: 2, byHand: &marks.Overridden{}, isHeld: true},
+		"passed and overridden": {byHand: &marks.Overridden{Was: 2}},
 	} {
 		main := scores(test.points, 0, 0)
-		main.Parts[0].Tests[0].ByHand = test.byHand
+		main.Parts[0].Tests[0].Overridden = test.byHand
 		g := &marks.Grade{Choice: &marks.Choice{
 			Evidence: new(commits.Evidence),
 			Candidates: []marks.Candidate{

@@ -27,7 +27,7 @@ func openByPenalties(g *marks.Grade) (open []commits.Doubt) {
 		for _, d := range c.Doubts {
 			mayBeLater := i == g.Choice.Counted && d.MaxPenalty > c.Penalty
 			couldFall := mayBeLater && guaranteed(all) < g.Points
-			couldRise := d.MinPenalty < c.Penalty && atMost(c, full, d.MinPenalty) > g.Points
+			couldRise := d.MinPenalty < c.Penalty && atMost(c, full, marks.Charge{Cost: d.MinPenalty}).Compare(g.Net()) > 0
 			// A commit with a false date takes the place of that day's true last commit, which may be better.
 			hidesWork := d.Kind == commits.Backdated && d.MaxPenalty > d.MinPenalty && g.Points < full-d.MinPenalty ||
 				d.Kind == commits.Appeared && g.Points < d.Points
@@ -48,7 +48,7 @@ func guaranteed(all []marks.Candidate) (points int) {
 			penalty = max(penalty, d.MaxPenalty)
 		}
 		if c.Scores != nil {
-			points = max(points, earned(c.Scores)-penalty)
+			points = max(points, c.Scores.NetIf(marks.Charge{Cost: penalty}).Points)
 		}
 	}
 	return points

@@ -13,7 +13,7 @@ import (
 // notForPoints lists the fields of a grade that can't affect which commit counts.
 var notForPoints = []string{
 	"Provisional", "Files", "StandIns", "Deleted", "Stubs", "AllStubs", "ChangedTests", "LeftOut", "Refusals", "Rejection",
-	"Broken", "Warnings", "Real", "On", "Group", "Canvas", "People", "Roster", "Keys", "Doubts", "Source", "Mix",
+	"Broken", "Warnings", "Real", "On", "Group", "Canvas", "People", "Roster", "Keys", "TimeRemarks", "Source", "Mix",
 	"Sandbox", "Harness", "SubmittedHarness", "Go", "HandIn", "Uploads", "Exported", "Commit", "Choice", "Slug", "Code", "Hidden",
 }
 

@@ -19,18 +19,14 @@ func applyToBetter(g *marks.Grade, all []Override) {
 	})
 	applyToTests(g, shared)
 	applyToTests(other, shared)
-	if other.Points > g.Points || other.Points == g.Points && other.Base == marks.Own {
+	if lead := other.Subtotal() - g.Subtotal(); lead > 0 || lead == 0 && other.Base == marks.Own {
 		swapResults(g, other)
 	}
-	possibleLead := bestCase(other) - g.Points
+	possibleLead := bestCase(other) - g.Subtotal()
 
 	applyToTests(g, all)
-	g.Withheld = max(g.Withheld, min(possibleLead, g.MaxWithBonus()-g.Points))
-
-	other.Corrected = nil
-	if g.Corrected != nil { // without the same deduction, the worse result could look like the better one
-		other.Corrected = new(*g.Corrected)
-	}
+	g.Withheld = max(g.Withheld, min(possibleLead, g.MaxWithBonus()-g.Subtotal()))
+	other.Correct(g.Corrected) // without the same deduction, the worse result could look like the better one
 }
 
 // bestCase returns the points that a result would have if its tests earned everything that is withheld.
@@ -54,7 +50,6 @@ func lacksVerdict(g *marks.Grade, test string) bool {
 // submission stay where they are.
 func swapResults(a, b *marks.Grade) {
 	a.Base, b.Base = b.Base, a.Base
-	a.Points, b.Points = b.Points, a.Points
 	a.Max, b.Max = b.Max, a.Max
 	a.Withheld, b.Withheld = b.Withheld, a.Withheld
 	a.Parts, b.Parts = b.Parts, a.Parts

@@ -100,7 +100,7 @@ func isUnfinished(g *marks.Grade, lab *marks.Lab) bool {
 // awaitsUnlockedPart reports whether runs could be missing just because an override has met a part's prerequisites.
 func awaitsUnlockedPart(g *marks.Grade, lab *marks.Lab) bool {
 	isWaiting := func(part marks.Part) bool { return len(part.Needs) > 0 && !g.WasRun(part.Name) }
-	return g.DecidedByHand() > 0 && slices.ContainsFunc(lab.Parts, isWaiting)
+	return g.OverriddenTests() > 0 && slices.ContainsFunc(lab.Parts, isWaiting)
 }
 
 func pointsOf(b *Basis) *Points {

@@ -19,7 +19,7 @@ func applyToCandidates(g *marks.Grade, all []Override) {
 }
 
 // redactChoice removes the doubts from the student's copy of a grade, and reduces each candidate's scores to a total.
-// While any results are held back, it removes the other candidates, whose totals would reveal those results.
+// While any results are undisclosed, it removes the other candidates, whose totals would reveal those results.
 func (d *Disclosure) redactChoice(shown *marks.Grade) {
 	choice := shown.Choice
 	if choice == nil {
@@ -35,9 +35,9 @@ func (d *Disclosure) redactChoice(shown *marks.Grade) {
 			choice.Candidates[i].Scores = &marks.Grade{Points: c.Scores.Points, Withheld: c.Scores.Withheld}
 		}
 	}
-	isHeld := false
-	shown.EachTest(func(t marks.TestScore) { isHeld = isHeld || d.Early && t.Tells == marks.TellLater })
-	if isHeld {
+	isHidden := false
+	shown.EachTest(func(t marks.TestScore) { isHidden = isHidden || d.Early && t.Tells == marks.TellLater })
+	if isHidden {
 		choice.Candidates = []marks.Candidate{{Commit: choice.Candidates[choice.Counted].Commit}}
 		choice.Counted = 0
 	}

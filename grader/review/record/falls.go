@@ -44,7 +44,7 @@ func (r *Record) finalOf(g *marks.Grade, was *Final) *Final {
 	hasSameFiles := was != nil && was.resultOfFiles(g, f.Files) == g
 	g.EachTest(func(t marks.TestScore) {
 		share := shareOf(t)
-		if hasSameFiles && t.ByHand != nil && share < was.shareOf(t.Test) {
+		if hasSameFiles && t.Overridden != nil && share < was.shareOf(t.Test) {
 			share = was.shareOf(t.Test)
 			if was.isAbove(g) {
 				f.Points, f.Max = was.Points, was.Max
@@ -78,11 +78,7 @@ const wholeShare = 1000
 
 // shareOf returns the thousandths of its points that a test earned in its runs, before any override.
 func shareOf(t marks.TestScore) int {
-	if was := t.ByHand; was != nil {
-		t.Points = was.Was
-		t.Max += was.LeftOut
-	}
-	if t.Max == 0 {
+	if t = t.AsRun(); t.Max == 0 {
 		return wholeShare
 	}
 	return wholeShare * max(0, t.Points-t.RaceCost) / t.Max
@@ -174,7 +170,7 @@ func (f *Final) resultOfFiles(g *marks.Grade, files string) *marks.Grade {
 func (f *Final) lostTests(g *marks.Grade, withSkipped bool) (tests []string) {
 	g.EachTest(func(t marks.TestScore) {
 		hasLost := t.Verdict == marks.Fail || withSkipped && t.Verdict == marks.Skipped
-		if t.ByHand == nil && hasLost && shareOf(t) < f.shareOf(t.Test) {
+		if t.Overridden == nil && hasLost && shareOf(t) < f.shareOf(t.Test) {
 			tests = append(tests, t.Test)
 		}
 	})

@@ -35,7 +35,7 @@ func (r *Record) dateWork(earlier *Record, g *marks.Grade) {
 	times := []time.Time{s.WorkAt, earlier.Submissions[Key(g)].WorkAt}
 	hasWork := slices.ContainsFunc(g.Parts, func(part marks.PartScore) bool { return !isBlank(g, part) })
 	if hasWork {
-		times = append(times, submittedAt(g))
+		times = append(times, g.Timing().At)
 	} else if c := g.Choice; c != nil && !s.WorkAt.After(c.Candidates[c.Counted].Commit.At) {
 		times = times[1:] // the history led to stubs, so it shows only edits such as a new comment
 	}
@@ -55,7 +55,7 @@ func (r *Record) dateWork(earlier *Record, g *marks.Grade) {
 // timesOfOtherWork returns the dates of the commits that don't count, but are known to contain work.
 func timesOfOtherWork(c *marks.Choice) (times []time.Time) {
 	passesATest := func(part marks.PartScore) bool {
-		return slices.ContainsFunc(part.Tests, func(t marks.TestScore) bool { return t.ByHand == nil && t.Points > 0 })
+		return slices.ContainsFunc(part.Tests, func(t marks.TestScore) bool { return t.Overridden == nil && t.Points > 0 })
 	}
 	for i, other := range c.Candidates {
 		if i != c.Counted && other.Scores != nil && slices.ContainsFunc(other.Scores.Parts, passesATest) {

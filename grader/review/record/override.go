@@ -84,10 +84,7 @@ func StateOfPart(g *marks.Grade, test string) string {
 		}
 		state := []byte(part.Files)
 		for _, t := range part.Tests {
-			if t.ByHand != nil {
-				t.Verdict = t.ByHand.Verdict
-			}
-			state = fmt.Append(state, " ", t.Verdict == marks.Pass)
+			state = fmt.Append(state, " ", t.AsRun().Verdict == marks.Pass)
 		}
 		return fmt.Sprintf("%.8x", sha256.Sum256(state))
 	}
@@ -175,27 +172,15 @@ func ApplyOverrides(g *marks.Grade, all []Override) {
 		applyToTests(g, all)
 		applyToTests(g.Other, slices.DeleteFunc(all, func(o Override) bool { return !o.Everybody }))
 	}
-	for ; g != nil; g = g.Other {
-		if g.Corrected != nil {
-			g.Correct(g.Corrected)
-		}
-		g.BeLate(g.Lateness) // a late submission loses its points last
-	}
 }
 
-// applyToTests replaces the overrides in one result, and adds up its points before deductions. The individual overrides
+// applyToTests replaces the overrides in one result, and adds it up again. The individual overrides
 // in all must be for the result's student.
 func applyToTests(g *marks.Grade, all []Override) {
 	for i := range g.Parts {
 		for j := range g.Parts[i].Tests {
 			ts := &g.Parts[i].Tests[j]
-			if was := ts.ByHand; was != nil {
-				ts.Points = was.Was
-				ts.Max += was.LeftOut
-				ts.Withheld = was.Withheld
-				ts.Verdict = was.Verdict
-				ts.ByHand = nil
-			}
+			*ts = ts.AsRun()
 			forAll := slices.IndexFunc(all, func(o Override) bool { return o.Everybody && o.Test == ts.Test })
 			own := slices.IndexFunc(all, func(o Override) bool { return !o.Everybody && o.Test == ts.Test })
 			switch {
@@ -205,7 +190,7 @@ func applyToTests(g *marks.Grade, all []Override) {
 				all[own].apply(ts)
 			}
 			if ts.LeftOut() {
-				ts.ByHand.KeepsMax = g.Parts[i].Worth > 0
+				ts.Overridden.KeepsMax = g.Parts[i].Worth > 0
 			}
 		}
 	}
@@ -226,7 +211,7 @@ func (o Override) apply(ts *marks.TestScore) {
 	if o.Everybody && !o.LeftOut && hasAll {
 		return // there is nothing to decide
 	}
-	ts.ByHand = &marks.ByHand{
+	ts.Overridden = &marks.Overridden{
 		Reason:   o.Reason,
 		By:       o.By,
 		When:     o.When,
@@ -238,7 +223,7 @@ func (o Override) apply(ts *marks.TestScore) {
 	ts.Withheld = 0
 	switch {
 	case o.LeftOut:
-		ts.ByHand.LeftOut = ts.Max
+		ts.Overridden.LeftOut = ts.Max
 		ts.Points, ts.Max = 0, 0
 		ts.Verdict = marks.Skipped
 	case ts.Points == ts.Max:

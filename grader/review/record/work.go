@@ -35,7 +35,7 @@ func workOf(g *marks.Grade, b Basis) *Work {
 		Submission: b.Submission,
 		Files:      b.Files,
 		Commit:     g.Commit,
-		At:         submittedAt(g),
+		At:         g.Timing().At,
 	}
 	for _, part := range g.Parts {
 		if part.Points > 0 && !isBlank(g, part) {
@@ -47,14 +47,6 @@ func workOf(g *marks.Grade, b Basis) *Work {
 		return nil
 	}
 	return w
-}
-
-// submittedAt returns the time of the graded files, or zero if it is not known.
-func submittedAt(g *marks.Grade) (at time.Time) {
-	if g.Lateness != nil {
-		at, _ = time.Parse(time.RFC3339, g.Lateness.HandedIn)
-	}
-	return at
 }
 
 // isBlank reports whether a part's code is missing, or is the same as the stubs. Code with errors is not blank.

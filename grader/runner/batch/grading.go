@@ -364,7 +364,7 @@ func (s *submission) reportSoFar(p *prepared, results marks.Results) {
 // a late submission costs.
 func (s *submission) describe(grade *marks.Grade) *marks.Grade {
 	h := s.from
-	grade.Doubts = h.TimeRemarks
+	grade.TimeRemarks = h.TimeRemarks
 	grade.Source = h.Notes
 	grade.ID = h.ID
 	grade.Canvas = h.Canvas

@@ -8,8 +8,8 @@ import (
 	"distlabs/grader/internal/format"
 )
 
-// A ByHand records a person's decision about the points of a test, and the result that it replaced.
-type ByHand struct {
+// An Overridden records a person's decision about the points of a test, and the result that it replaced.
+type Overridden struct {
 	Reason   string  `json:"reason"`
 	By       string  `json:"by"`                  // the person who decided
 	Was      int     `json:"was"`                 // the points before the decision
@@ -22,7 +22,7 @@ type ByHand struct {
 }
 
 // Says describes the decision without the name of the person.
-func (b *ByHand) Says(points, most int) string {
+func (b *Overridden) Says(points, most int) string {
 	if b.LeftOut > 0 && b.KeepsMax {
 		return "decided by hand: the test does not count, and the other tests share the points of its part: " +
 			format.Plain(b.Reason)
@@ -33,27 +33,41 @@ func (b *ByHand) Says(points, most int) string {
 	return fmt.Sprintf("decided by hand: %d of %d points instead of %d: %s", points, most, b.Was, format.Plain(b.Reason))
 }
 
+// AsRun returns the score that the test's runs earned, without any override.
+func (ts TestScore) AsRun() TestScore {
+	if was := ts.Overridden; was != nil {
+		ts.Points = was.Was
+		ts.Max += was.LeftOut
+		ts.Withheld = was.Withheld
+		ts.Verdict = was.Verdict
+		ts.Overridden = nil
+	}
+	return ts
+}
+
 // LeftOut reports whether a person decided that the test does not count.
-func (ts *TestScore) LeftOut() bool { return ts.ByHand != nil && ts.ByHand.LeftOut > 0 }
+func (ts *TestScore) LeftOut() bool { return ts.Overridden != nil && ts.Overridden.LeftOut > 0 }
 
 // Denied returns the points that a test lacks because of a person's decision, and not because of its runs. They include
 // points that the grader had withheld, because no failure explains their loss.
 func (ts *TestScore) Denied() int {
-	if ts.ByHand == nil || ts.LeftOut() {
+	if ts.Overridden == nil || ts.LeftOut() {
 		return 0
 	}
-	return max(0, ts.ByHand.Was+ts.ByHand.Withheld-ts.Points)
+	return max(0, ts.Overridden.Was+ts.Overridden.Withheld-ts.Points)
 }
 
 // FailuresCount reports whether a test's failures still matter for its points. They do after partial credit, but not if
 // a person's decision alone explains the points.
-func (ts *TestScore) FailuresCount() bool { return ts.ByHand == nil || ts.Points+ts.Denied() < ts.Max }
+func (ts *TestScore) FailuresCount() bool {
+	return ts.Overridden == nil || ts.Points+ts.Denied() < ts.Max
+}
 
-// DecidedByHand returns the number of tests that a person decided about.
-func (g *Grade) DecidedByHand() int {
+// OverriddenTests returns the number of tests that a person decided about.
+func (g *Grade) OverriddenTests() int {
 	n := 0
 	g.EachTest(func(t TestScore) {
-		if t.ByHand != nil {
+		if t.Overridden != nil {
 			n++
 		}
 	})
@@ -80,11 +94,4 @@ func (c *Corrected) Says() string {
 		s += fmt.Sprintf(" The correction costs %d %s.", c.Points, format.Plural(c.Points, "point"))
 	}
 	return s
-}
-
-// Correct stores a correction in g, subtracts its cost, and sets c.Points.
-func (g *Grade) Correct(c *Corrected) {
-	c.Points = min(c.Cost, g.Points)
-	g.Corrected = c
-	g.Points -= c.Points
 }

@@ -1,0 +1,141 @@
+package marks
+
+import (
+	"cmp"
+	"slices"
+)
+
+// This file has all of the arithmetic between the points that the tests earned and a grade's total.
+
+// An Adjustment is one step from the points that the tests earned to the total.
+type Adjustment struct {
+	Kind   AdjustmentKind
+	Points int // negative if it lowers the total
+}
+
+// An AdjustmentKind is the reason for an adjustment.
+type AdjustmentKind int
+
+// The kinds of adjustments, in the order in which they apply.
+const (
+	ForRaces AdjustmentKind = iota
+	ForOverrides
+	ForCorrection
+	ForLateness
+)
+
+// Earned returns the points that the tests earned in their runs, before any adjustment.
+func (g *Grade) Earned() int {
+	return g.Total(func(p PartScore) int {
+		p = p.asRun()
+		return p.Points + p.RaceCost
+	})
+}
+
+// Adjustments returns the steps that lead from [Grade.Earned] to the total, one of each kind. A deduction takes at most
+// the points that are left. An override also cancels its test's data race, so that counts as a part of the override.
+func (g *Grade) Adjustments() []Adjustment {
+	afterRaces := g.Total(func(p PartScore) int { return p.asRun().Points })
+	afterOverrides := g.Subtotal()
+	afterCorrection := g.afterCorrection(afterOverrides)
+	return []Adjustment{
+		{ForRaces, afterRaces - g.Earned()},
+		{ForOverrides, afterOverrides - afterRaces},
+		{ForCorrection, afterCorrection - afterOverrides},
+		{ForLateness, g.Charge().On(afterCorrection).Points - afterCorrection},
+	}
+}
+
+// asRun returns the part's score without any override.
+func (ps PartScore) asRun() PartScore {
+	if slices.ContainsFunc(ps.Tests, func(t TestScore) bool { return t.Overridden != nil }) {
+		ps.Tests = slices.Clone(ps.Tests)
+		for i, t := range ps.Tests {
+			ps.Tests[i] = t.AsRun()
+		}
+		ps.AddUp()
+	}
+	return ps
+}
+
+// Subtotal returns the sum of the parts' points. It includes races and overrides, but not the deductions for a
+// correction or for lateness.
+func (g *Grade) Subtotal() int { return g.Total(func(p PartScore) int { return p.Points }) }
+
+func (g *Grade) afterCorrection(points int) int {
+	if g.Corrected == nil {
+		return points
+	}
+	return max(0, points-g.Corrected.Cost)
+}
+
+// AddUp computes the parts' points from their tests, and then Points, Max and Withheld.
+func (g *Grade) AddUp() {
+	for i := range g.Parts {
+		g.Parts[i].AddUp()
+	}
+	g.Max = g.regularTotal(func(p PartScore) int { return p.Max })
+	g.Withheld = g.Total(func(p PartScore) int { return p.Points + p.Withheld }) - g.Subtotal()
+	g.deriveTotal()
+}
+
+// deriveTotal sets Points, and what the two deductions took. Copies of a grade may share their Corrected and Lateness,
+// so it replaces these instead of changing them.
+func (g *Grade) deriveTotal() {
+	g.Points = g.Earned()
+	for _, a := range g.Adjustments() {
+		g.Points += a.Points
+		switch {
+		case a.Kind == ForCorrection && g.Corrected != nil:
+			g.Corrected = new(*g.Corrected)
+			g.Corrected.Points = -a.Points
+		case a.Kind == ForLateness && g.Lateness != nil:
+			g.Lateness = new(*g.Lateness)
+			g.Lateness.Points = -a.Points
+		}
+	}
+}
+
+// Correct replaces the grade's correction, and updates the total. c may be nil.
+func (g *Grade) Correct(c *Corrected) {
+	g.Corrected = c
+	g.deriveTotal()
+}
+
+// BeLate replaces the grade's lateness, and updates the total. n may be nil.
+func (g *Grade) BeLate(n *Lateness) {
+	g.Lateness = n
+	g.deriveTotal()
+}
+
+// A Net is what some work is worth after the charge for its lateness.
+type Net struct {
+	Points int
+	Charge Charge
+}
+
+// On returns what remains of some points after the charge.
+func (c Charge) On(points int) Net { return Net{max(0, points-c.Cost), c} }
+
+// Compare returns a positive number if n is better for the student than other, a negative number if it is worse, and
+// otherwise 0. Whether another time, deadline or commit would change a grade is decided here, and nowhere else.
+func (n Net) Compare(other Net) int { return cmp.Compare(n.Points, other.Points) }
+
+// Net returns what the grade is worth.
+func (g *Grade) Net() Net { return Net{g.Points, g.Charge()} }
+
+// NetIf returns what the grade would be worth with another charge.
+func (g *Grade) NetIf(c Charge) Net { return c.On(g.afterCorrection(g.Subtotal())) }
+
+// AtMostIf is like [Grade.NetIf], but assumes that the grade gets its withheld points.
+func (g *Grade) AtMostIf(c Charge) Net { return c.On(g.afterCorrection(g.Subtotal() + g.Withheld)) }
+
+// GainIf returns a positive number if another charge would improve the grade, a negative number if it would make the
+// grade worse, and otherwise 0.
+func (g *Grade) GainIf(c Charge) int { return g.NetIf(c).Compare(g.Net()) }
+
+// Differs reports whether any work would get another grade with the other charge.
+func (c Charge) Differs(other Charge) bool { return c.On(Unlimited).Compare(other.On(Unlimited)) != 0 }
+
+// IsFree reports whether the charge leaves every grade as it would be on time.
+func (c Charge) IsFree() bool { return !c.Differs(Charge{}) }
