@@ -25,7 +25,6 @@ import (
 	"distlabs/grader/marks"
 	"distlabs/grader/marks/markstest"
 	"distlabs/grader/report"
-	"distlabs/grader/review"
 	"distlabs/grader/runner"
 	"distlabs/grader/runner/batch"
 	"distlabs/grader/runner/runnertest"
@@ -93,9 +92,9 @@ func (e job) grade() (err error) {
 		Batch:     lab.Dir,
 		Elsewhere: store.IsServer(e.DB),
 	}
-	pages := report.New(report.Report{Review: review.Review{Out: e.Out, Lab: lab}, Plan: plan})
+	pages := &report.Report{Out: e.Out, Lab: lab, Plan: plan}
 	grades, err := g.Grade(context.Background(), sources, pages.Student)
-	return errors.Join(err, pages.Write(grades))
+	return errors.Join(err, writeClass(pages, grades))
 }
 
 // work does what the command worker does, without a sandbox, until it is killed.

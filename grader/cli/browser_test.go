@@ -110,7 +110,7 @@ func madeUpReport(t *testing.T) *report.Report {
 		results := result(map[string]marks.Failure{lab.Parts[1].Tests[i].Name: broken}, false)
 		add(fmt.Sprintf("student-%d@students.example.edu", i), results, nil)
 	}
-	require.NoError(t, r.Write(grades))
+	require.NoError(t, writeClass(r, grades))
 	return r
 }
 

@@ -10,8 +10,7 @@ import (
 	"distlabs/grader/grading"
 	"distlabs/grader/marks"
 	"distlabs/grader/report"
-	"distlabs/grader/review"
-	"distlabs/grader/review/record"
+	"distlabs/grader/report/reporttest"
 )
 
 // fourRuns is how the made-up runs of these tests were made.
@@ -37,13 +36,17 @@ func gradeFor(lab *marks.Lab, student, path string, failed ...string) *marks.Gra
 
 // reportIn returns an empty report on a lab.
 func reportIn(out string, lab *marks.Lab) *report.Report {
-	return report.New(report.Report{
-		Review: review.Review{
-			Out: out, Lab: lab, Disclosure: &record.Disclosure{Lab: lab},
-			When: time.Date(2026, 1, 2, 3, 4, 0, 0, time.UTC),
-		},
+	return &report.Report{
+		Out: out, Lab: lab, Disclosure: &report.Disclosure{Lab: lab},
+		When: time.Date(2026, 1, 2, 3, 4, 0, 0, time.UTC),
 		Plan: marks.Plan{Runs: 1},
-	})
+	}
+}
+
+// writeClass writes the files about a class without a roster.
+func writeClass(r *report.Report, grades []*marks.Grade) error {
+	_, err := reporttest.Grade(r, r.Out, r.Lab, nil, grades)
+	return err
 }
 
 // reportOn writes a report on results, and returns its folder.
@@ -53,7 +56,7 @@ func reportOn(t *testing.T, lab *marks.Lab, grades ...*marks.Grade) string {
 	for _, c := range grades {
 		require.NoError(t, r.Student(c))
 	}
-	require.NoError(t, r.Write(grades))
+	require.NoError(t, writeClass(r, grades))
 	return r.Out
 }
 

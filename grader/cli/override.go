@@ -63,9 +63,9 @@ func (o *overrideCommand) Run(ctx context.Context, course *runner.Course) error 
 		if o.isForAll {
 			o.Student = ""
 		}
-		return changeReport(ctx, course, o.query(course), o.Roster, "override", o.decideZeros)
+		return changeReport(ctx, course, o.query(), o.Roster, "override", o.decideZeros)
 	case onlyRoster:
-		return changeReport(ctx, course, o.query(course), o.Roster, "override", useRoster)
+		return changeReport(ctx, course, o.query(), o.Roster, "override", useRoster)
 	case o.Replace && (o.Student == "" || o.Test != "" && !o.isForAll || o.Points != nil || o.Undo || o.LeaveOut):
 		return errors.New("-replace takes only a student: grader override -replace STUDENT")
 	case o.Student == "":
@@ -77,11 +77,11 @@ func (o *overrideCommand) Run(ctx context.Context, course *runner.Course) error 
 		o.question = doubt.Kind(o.Test)
 		o.Student, o.Test = "", ""
 	}
-	return changeReport(ctx, course, o.query(course), o.Roster, "override", o.change)
+	return changeReport(ctx, course, o.query(), o.Roster, "override", o.change)
 }
 
 // query selects the report that the command would change.
-func (o *overrideCommand) query(course *runner.Course) reportQuery {
+func (o *overrideCommand) query() reportQuery {
 	query := reportQuery{named: o.Report, test: o.Test, student: o.Student}
 	query.narrow = func(all []*grading.Stored) []*grading.Stored {
 		if !o.isForAll {
@@ -89,31 +89,30 @@ func (o *overrideCommand) query(course *runner.Course) reportQuery {
 		}
 		return preferReports(all, func(s *grading.Stored) bool { return !isSampleReport(s.State) })
 	}
-	query.applies = func(s *grading.Stored) bool { return o.applies(course, s) }
+	query.applies = o.applies
 	query.isFinal = o.Replace || o.Zeros != ""
 	return query
 }
 
 // applies reports whether the command could be meant for a report. It tries the decision in memory, and stores nothing.
-func (o *overrideCommand) applies(course *runner.Course, s *grading.Stored) bool {
+func (o *overrideCommand) applies(s *grading.Stored) bool {
 	if o.Roster != "" && s.UseRoster(o.Roster) != nil { // for example, another assignment's worksheet
 		return false
 	}
-	pages, err := s.Pages(course, s.Lab)
+	facts, err := s.Facts()
 	switch {
 	case err != nil:
 		return true // the report is damaged, so we can't tell
 	case o.Zeros != "":
-		_, err = pages.DecideZeros(s.Grades, o.Student, false)
+		_, _, err = review.DecideZeros(facts, o.Student, false)
 	case o.Replace && o.Student == "":
-		_, err = pages.ConfirmForClass(s.Grades, o.question)
+		_, _, err = review.ConfirmForClass(facts, o.question)
 	case o.Replace:
-		_, err = pages.Replace(s.Grades, o.Student)
+		_, _, err = review.Replace(facts, o.Student)
 		return !errors.Is(err, review.ErrNotLeftOut) // the student is held, even if -replace can't settle it
 	case o.Undo:
-		all, err := record.ReadOverrides(s.Out)
 		grade, unknown := s.Find(o.Student)
-		return err != nil || slices.ContainsFunc(all, func(old record.Override) bool {
+		return slices.ContainsFunc(facts.Overrides, func(old record.Override) bool {
 			isTheirs := old.Student == o.Student || unknown == nil && old.Of(grade)
 			return old.Test == o.Test && (isTheirs || old.Everybody && o.isForAll)
 		})
@@ -129,11 +128,11 @@ func useRoster(stored *grading.Stored) error {
 	if err != nil {
 		return err
 	}
-	pages, err := stored.Override(all, nil)
+	briefing, err := stored.Override(all, nil)
 	if err != nil {
 		return err
 	}
-	printLines(pages.News())
+	printLines(briefing.News())
 	return nil
 }
 
@@ -144,13 +143,13 @@ func (o *overrideCommand) change(stored *grading.Stored) (err error) {
 		return o.replace(stored)
 	}
 	if o.Undo {
-		pages, err := stored.UndoOrphans(o.Student, o.Test)
+		briefing, err := stored.UndoOrphans(o.Student, o.Test)
 		if err != nil {
 			return err
 		}
-		if pages != nil {
+		if briefing != nil {
 			fmt.Printf("removed the unused decision about %s for %s\n", o.Test, format.Plain(o.Student))
-			printLines(pages.News())
+			printLines(briefing.News())
 			return nil
 		}
 	}
@@ -178,22 +177,22 @@ func (o *overrideCommand) change(stored *grading.Stored) (err error) {
 	for i, g := range concerned {
 		was[i] = affectedPointsOf(g, o.Test)
 	}
-	pages, err := stored.Override(all, concerned)
+	briefing, err := stored.Override(all, concerned)
 	if err != nil {
 		return err
 	}
 	if o.isForAll {
 		fmt.Printf("%s, for everybody: the maximum is now %d points (was %d); ",
-			o.Test, pages.Lab.Points(), record.Counting(stored.Lab, before).Points())
+			o.Test, briefing.Outcome.Lab.Points(), record.Counting(stored.Lab, before).Points())
 		o.printEffectOnAll(concerned, was, all)
-		printLines(pages.News(), o.notRun(pages.Lab, concerned))
+		printLines(briefing.News(), o.notRun(briefing.Outcome.Lab, concerned))
 		return nil
 	}
 	if record.Absent(grade) {
 		record.ApplyToAbsent(grade, all)
 	}
 	o.printEffectOnOne(grade, test, was[0])
-	printLines(pages.News(grade), o.notRun(pages.Lab, concerned))
+	printLines(briefing.News(grade), o.notRun(briefing.Outcome.Lab, concerned))
 	return nil
 }
 
@@ -214,28 +213,38 @@ func (o *overrideCommand) printEffectOnOne(g *marks.Grade, test marks.Test, was 
 
 // replace adds a student to the upload files. Without a student, it confirms the open question about the whole class.
 func (o *overrideCommand) replace(stored *grading.Stored) error {
-	if o.Student != "" {
-		pages, g, err := stored.Replace(o.Student)
-		if err == nil {
-			printLines(pages.News(g))
+	var g *marks.Grade
+	var confirmed string
+	briefing, err := stored.Answer(func(f review.Facts) (past review.Past, err error) {
+		if o.Student != "" {
+			past, g, err = review.Replace(f, o.Student)
+		} else {
+			past, confirmed, err = review.ConfirmForClass(f, o.question)
 		}
-		return err
-	}
-	pages, confirmed, err := stored.ConfirmForClass(o.question)
-	if err == nil {
-		printLines([]string{confirmed}, pages.News())
+		return past, err
+	})
+	switch {
+	case err != nil:
+	case g != nil:
+		printLines(briefing.News(g))
+	default:
+		printLines([]string{confirmed}, briefing.News())
 	}
 	return err
 }
 
 // decideZeros settles the zeros that may come from Canvas's missing-submission policy.
 func (o *overrideCommand) decideZeros(stored *grading.Stored) error {
-	pages, n, err := stored.DecideZeros(o.Student, o.Zeros == "keep")
+	n := 0
+	briefing, err := stored.Answer(func(f review.Facts) (past review.Past, err error) {
+		past, n, err = review.DecideZeros(f, o.Student, o.Zeros == "keep")
+		return past, err
+	})
 	if err != nil {
 		return err
 	}
 	fmt.Printf("uploads will %s %d %s in Canvas\n", o.Zeros, n, format.Plural(n, "zero"))
-	printLines(pages.News())
+	printLines(briefing.News())
 	return nil
 }
 

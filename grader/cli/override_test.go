@@ -38,7 +38,7 @@ func TestOverrideInAnOldFolder(t *testing.T) {
 	lab := &course.Labs[0]
 	ada := gradeFor(lab, "ada", "a")
 	out := reportWithState(t, lab, ada, gradeFor(lab, "gone", "g"))
-	require.NoError(t, reportIn(out, lab).Write([]*marks.Grade{ada}))
+	require.NoError(t, writeClass(reportIn(out, lab), []*marks.Grade{ada}))
 	override := func(points string) error {
 		return runGrader(t.Context(), course, "override", "-r", out, "ada", "TestGreets0B", points, "-reason", "rude")
 	}

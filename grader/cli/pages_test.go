@@ -13,7 +13,6 @@ import (
 	"distlabs/grader/marks"
 	"distlabs/grader/report"
 	"distlabs/grader/report/reporttest"
-	"distlabs/grader/review/record"
 	"distlabs/grader/runner/runnertest"
 )
 
@@ -38,7 +37,7 @@ func TestPagesOfAGradedClass(t *testing.T) {
 	pages.LeftOut = []string{"essay.pdf is neither a directory nor an archive"}
 	grades, err := gradingFor(t, course, lab, runs).Grade(t.Context(), []intake.Source{late, stub}, pages.Student)
 	require.NoError(t, err)
-	require.NoError(t, pages.Write(grades))
+	require.NoError(t, writeClass(pages, grades))
 
 	var text strings.Builder
 	require.NoError(t, report.WriteText(&text, grades[0]))
@@ -92,7 +91,7 @@ func TestStudentsAreNotToldTheirSubmissionsPath(t *testing.T) {
 	lab := &runnertest.Toy(t).Labs[0]
 	grade := gradeFor(lab, "ada", "handed/in/here")
 	require.Equal(t, "handed/in/here", grade.HandIn)
-	told, err := (&record.Disclosure{Lab: lab}).ForStudent(grade)
+	told, err := (&report.Disclosure{Lab: lab}).ForStudent(grade)
 	require.NoError(t, err)
 	require.Empty(t, told.HandIn)
 }

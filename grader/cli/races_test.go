@@ -10,7 +10,6 @@ import (
 	"distlabs/grader/marks"
 	"distlabs/grader/marks/markstest"
 	"distlabs/grader/report"
-	"distlabs/grader/review"
 	"distlabs/grader/runner/runnertest"
 )
 
@@ -53,7 +52,7 @@ func TestAFailureUnderTheDetectorIsANote(t *testing.T) {
 	lab := markstest.Only(course.Labs[0], "TestFailsUnderTheDetector").UnderRace()
 	lab.Tells = marks.TellAll
 	h := sourceOf(t, course, referenceRecipe)
-	pages := report.New(report.Report{Review: review.Review{Out: t.TempDir(), Lab: lab}, Plan: marks.Plan{Runs: 1}})
+	pages := &report.Report{Out: t.TempDir(), Lab: lab, Plan: marks.Plan{Runs: 1}}
 	write := func(g *marks.Grade) error {
 		g.AddCommands()
 		return pages.Student(g)

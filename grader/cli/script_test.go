@@ -156,7 +156,7 @@ func writeReport(ts *testscript.TestScript, _ bool, args []string) {
 		grades = append(grades, g)
 		ts.Check(r.Student(g))
 	}
-	ts.Check(r.Write(grades))
+	ts.Check(writeClass(r, grades))
 	ts.Check(stateOf(r.Out, lab).Write())
 }
 

@@ -15,7 +15,6 @@ import (
 	"distlabs/grader/internal/disk"
 	"distlabs/grader/marks"
 	"distlabs/grader/report"
-	"distlabs/grader/review"
 	"distlabs/grader/runner"
 	"distlabs/grader/runner/runnertest"
 	"distlabs/labrpc/simtest"
@@ -66,10 +65,10 @@ func TestPagesOfASet(t *testing.T) {
 	wrong := sourceFor(t, course, lab, "testdata/sets/counts-by-one.txtar")
 	const wrongSign = "package till\n\nfunc Sign(customer string) string { return customer }\n"
 	intaketest.Write(t, wrong.Path, map[string]string{"sign.go": wrongSign})
-	pages := report.New(report.Report{Review: review.Review{Out: t.TempDir(), Lab: lab}, Plan: marks.Plan{Runs: 1}})
+	pages := &report.Report{Out: t.TempDir(), Lab: lab, Plan: marks.Plan{Runs: 1}}
 	grades, err := gradingFor(t, course, lab, 1).Grade(t.Context(), append(sources, wrong), pages.Student)
 	require.NoError(t, err)
-	require.NoError(t, pages.Write(grades))
+	require.NoError(t, writeClass(pages, grades))
 
 	at := filepath.Join(pages.Out, "staff", "counts-by-one")
 	f, err := os.Open(filepath.Join(at, "index.html"))

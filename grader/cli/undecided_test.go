@@ -11,7 +11,6 @@ import (
 	"distlabs/grader/marks"
 	"distlabs/grader/marks/markstest"
 	"distlabs/grader/report"
-	"distlabs/grader/review"
 	"distlabs/grader/runner"
 	"distlabs/grader/runner/runnertest"
 	"distlabs/grader/runner/store"
@@ -92,7 +91,7 @@ func TestUndecidedRunsAreMadeAgain(t *testing.T) {
 func TestNothingIsRunTwice(t *testing.T) {
 	u := newUndecided(t)
 	lab := markstest.Only(u.Labs[0], "TestCannotTell")
-	pages := report.New(report.Report{Review: review.Review{Out: t.TempDir(), Lab: lab}, Plan: marks.Plan{Runs: 1}})
+	pages := &report.Report{Out: t.TempDir(), Lab: lab, Plan: marks.Plan{Runs: 1}}
 	for _, tc := range []struct {
 		again  bool
 		made   int // of the undecided test, in all
@@ -107,7 +106,7 @@ func TestNothingIsRunTwice(t *testing.T) {
 		require.Equal(t, "  2 of 6 points; 4 points withheld: it cannot be told", report.OneLine(grade))
 		require.Equal(t, tc.made, u.runs(t, "TestCannotTell"))
 		require.Equal(t, tc.before, before)
-		require.NoError(t, pages.Write([]*marks.Grade{grade}))
+		require.NoError(t, writeClass(pages, []*marks.Grade{grade}))
 	}
 	require.Contains(t, runnertest.ReadText(t, pages.Out, "index.html"), "4 withheld")
 	student := filepath.Join(pages.Out, "staff", "reference")
@@ -122,7 +121,7 @@ func TestFilesOfAFailureAreTaken(t *testing.T) {
 	course := runnertest.Toy(t)
 	lab := markstest.Only(course.Labs[0], "TestLeavesFiles")
 	h := sourceOf(t, course, referenceRecipe)
-	pages := report.New(report.Report{Review: review.Review{Out: t.TempDir(), Lab: lab}, Plan: marks.Plan{Runs: 1}})
+	pages := &report.Report{Out: t.TempDir(), Lab: lab, Plan: marks.Plan{Runs: 1}}
 	grades, err := gradingFor(t, course, lab, 1).Grade(t.Context(), []intake.Source{h}, pages.Student)
 	require.NoError(t, err)
 	e := grades[0].Parts[0].Tests[0].Evidence[0]

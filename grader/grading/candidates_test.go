@@ -20,9 +20,9 @@ import (
 	"distlabs/grader/intake"
 	"distlabs/grader/intake/deadline"
 	"distlabs/grader/intake/intaketest"
+	"distlabs/grader/internal/disk"
 	"distlabs/grader/marks"
 	"distlabs/grader/marks/choose"
-	"distlabs/grader/report"
 	"distlabs/grader/runner"
 	"distlabs/grader/runner/runnertest"
 	"distlabs/grader/runner/store"
@@ -263,8 +263,8 @@ type gitStudent struct {
 	history []pushedCommit
 	folder  string // if set, it is graded instead of work
 
-	listedCommit, listedTime string         // the cells in the extensions file
-	pages                    *report.Report // of the last grading
+	listedCommit, listedTime string // the cells in the extensions file
+	out                      string // the report of the last grading
 }
 
 func newGitStudent(t *testing.T, toy *runner.Course, random *rand.Rand) *gitStudent {
@@ -399,23 +399,25 @@ func (s *gitStudent) grade(out string, extension int) (g *marks.Grade, graded []
 		return g
 	})
 	c.recordChoices()
-	require.NoError(s, pages.Student(g))
-	require.NoError(s, pages.Write([]*marks.Grade{g}))
-	require.NoError(s, c.keep(pages).Write())
-	s.pages = pages
-	return g, graded
+	require.NoError(s, errors.Join(disk.MkdirAll(out), c.createDraft(), pages.StudentIn(c.draft(), g, nil)))
+	briefing, err := c.publish(pages, []*marks.Grade{g})
+	require.NoError(s, err)
+	s.out = out
+	return briefing.Outcome.Graded[0], graded
 }
 
 // isHeld reports whether the last grading left the student out of the upload.
 func (s *gitStudent) isHeld() bool {
-	upload := runnertest.ReadText(s.T, filepath.Join(s.pages.Out, "canvas.csv"))
+	upload := runnertest.ReadText(s.T, filepath.Join(s.out, "canvas.csv"))
 	return !strings.Contains(upload, "\n"+filepath.Base(s.work.Dir)+",")
 }
 
 // confirm does what override -replace does.
 func (s *gitStudent) confirm(g *marks.Grade) {
-	_, err := s.pages.Replace([]*marks.Grade{g}, g.Student)
+	stored, err := Open(s.course, s.out)
 	require.NoError(s, err)
-	require.NoError(s, s.pages.Write([]*marks.Grade{g}))
+	stored.Lab = s.lab
+	_, err = stored.Answer(replacing(g.Student))
+	require.NoError(s, err)
 	require.False(s, s.isHeld())
 }

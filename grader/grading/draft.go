@@ -1,12 +1,14 @@
 package grading
 
 import (
+	"errors"
 	"path/filepath"
 
 	"distlabs/grader/internal/disk"
 	"distlabs/grader/internal/journal"
 	"distlabs/grader/marks"
 	"distlabs/grader/report"
+	"distlabs/grader/review"
 	"distlabs/grader/review/record"
 )
 
@@ -25,8 +27,33 @@ func (c *Class) createDraft() error {
 	return nil
 }
 
-// publish moves the draft into the report, and writes the files about the whole class.
-func (c *Class) publish(change *journal.Change, pages *report.Report, grades []*marks.Grade) error {
+// publish replaces the report in one transaction.
+func (c *Class) publish(r *newReport, grades []*marks.Grade) (briefing *review.Briefing, err error) {
+	err = changeReport(c.Out, func(change *journal.Change) error {
+		if err := c.moveDraft(change, grades); err != nil {
+			return err
+		}
+		if r.reference != nil {
+			if err := report.WriteReference(c.Out, r.reference); err != nil {
+				return err
+			}
+		}
+		state, now := c.keep(r.Report), r.inputs.Update(r.past.Was, c.Lab, grades)
+		past := review.Past{Was: r.past.Was, Uploads: r.past.Uploads.Carried(r.past.Was, now.Record)}
+		facts, err := state.facts(c.course, c.Lab, past, now, grades)
+		if err != nil {
+			return err
+		}
+		if briefing, err = writeReport(change, r.Report, facts); err != nil {
+			return err
+		}
+		return errors.Join(c.writeLists(), c.keep(r.Report).Write())
+	})
+	return briefing, err
+}
+
+// moveDraft moves the students' folders from the draft into the report, and the files that the grading replaces aside.
+func (c *Class) moveDraft(change *journal.Change, grades []*marks.Grade) error {
 	if err := c.moveOther(change); err != nil {
 		return err
 	}
@@ -43,7 +70,7 @@ func (c *Class) publish(change *journal.Change, pages *report.Report, grades []*
 			change.Delete(filepath.Join(record.BeforeFolder, g.Slug))
 		}
 	}
-	if err := change.MoveAside(append([]string{StateFile, Lists}, folders...)...); err != nil {
+	if err := change.MoveAside(append([]string{StateFile, Lists, record.ReferenceFile}, folders...)...); err != nil {
 		return err
 	}
 	for _, folder := range folders {
@@ -51,11 +78,5 @@ func (c *Class) publish(change *journal.Change, pages *report.Report, grades []*
 			return err
 		}
 	}
-	if err := pages.WriteWithin(change, grades); err != nil {
-		return err
-	}
-	if err := c.writeLists(); err != nil {
-		return err
-	}
-	return c.keep(pages).Write()
+	return nil
 }

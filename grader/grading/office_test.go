@@ -76,12 +76,14 @@ func (o *office) setPoints(student string, points int) {
 }
 
 func (o *office) confirm(student string) {
+	answer := replacing(student)
 	if student == "" {
-		_, _, err := o.open(false).ConfirmForClass("")
-		require.NoError(o, err)
-		return
+		answer = func(f review.Facts) (review.Past, error) {
+			past, _, err := review.ConfirmForClass(f, "")
+			return past, err
+		}
 	}
-	_, _, err := o.open(false).Replace(student)
+	_, err := o.open(false).Answer(answer)
 	require.NoError(o, err)
 }
 

@@ -11,7 +11,7 @@ import (
 	"distlabs/grader/intake"
 	"distlabs/grader/marks"
 	"distlabs/grader/report"
-	"distlabs/grader/review"
+	"distlabs/grader/report/reporttest"
 	"distlabs/grader/review/record"
 	"distlabs/grader/runner/runnertest"
 )
@@ -38,7 +38,7 @@ func TestAnotherClassKeepsTheReport(t *testing.T) {
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			out := t.TempDir()
-			pages := report.New(report.Report{Review: review.Review{Out: out, Lab: toy}, Plan: marks.Plan{Runs: 1}})
+			pages := &report.Report{Out: out, Lab: toy, Plan: marks.Plan{Runs: 1}}
 			var grades []*marks.Grade
 			for _, student := range []string{"ada", "ben", "cleo"} {
 				g := marks.Score(toy, marks.Submitted{Student: student}, pages.Plan, nil, nil, nil)
@@ -46,7 +46,8 @@ func TestAnotherClassKeepsTheReport(t *testing.T) {
 				require.NoError(t, pages.Student(g))
 				grades = append(grades, g)
 			}
-			require.NoError(t, pages.Write(grades))
+			_, err := reporttest.Grade(pages, out, toy, nil, grades)
+			require.NoError(t, err)
 			decided := []record.Override{{Student: "ada", Test: "TestGreets0B", Points: 1}}
 			require.NoError(t, record.WriteOverrides(out, decided))
 			earlier := State{

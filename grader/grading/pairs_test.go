@@ -18,7 +18,6 @@ import (
 	"distlabs/grader/intake"
 	"distlabs/grader/intake/deadline"
 	"distlabs/grader/intake/intaketest"
-	"distlabs/grader/internal/journal"
 	"distlabs/grader/marks"
 	"distlabs/grader/review"
 	"distlabs/grader/runner"
@@ -255,7 +254,8 @@ func (c *gitClass) grade() []int {
 		grades = append(grades, g)
 	}
 	class.recordChoices()
-	require.NoError(c, changeReport(o.Out, func(change *journal.Change) error { return class.publish(change, pages, grades) }))
+	_, err = class.publish(pages, grades)
+	require.NoError(c, err)
 	c.Logf("graded %s with\n%s", o.Parts, roster)
 	return c.finalPoints()
 }
@@ -346,7 +346,7 @@ func (c *gitClass) answerQuestions(points []int) {
 func (c *gitClass) confirmAll() {
 	for range 2 * len(c.students) {
 		if i := slices.Index(c.finalPoints(), held); i >= 0 {
-			_, _, err := c.stored().Replace(c.students[i].login)
+			_, err := c.stored().Answer(replacing(c.students[i].login))
 			require.NoError(c, err)
 		}
 	}

@@ -14,8 +14,8 @@ import (
 
 	"distlabs/grader/intake"
 	"distlabs/grader/intake/deadline"
-	"distlabs/grader/internal/journal"
 	"distlabs/grader/marks"
+	"distlabs/grader/review"
 	"distlabs/grader/review/record"
 	"distlabs/grader/sandbox"
 )
@@ -122,8 +122,9 @@ func (s *semester) publish(c *Class) []string {
 		require.NoError(s, pages.StudentIn(c.draft(), g, overrides))
 		grades = append(grades, g)
 	}
-	require.NoError(s, changeReport(c.Out, func(change *journal.Change) error { return c.publish(change, pages, grades) }))
-	return pages.News()
+	briefing, err := c.publish(pages, grades)
+	require.NoError(s, err)
+	return briefing.GradingNews()
 }
 
 func (s *semester) score(c *Class, h intake.Source) *marks.Grade {
@@ -191,11 +192,19 @@ func (s *semester) override(i int) {
 	s.checkCommand(pages.News())
 }
 
+// replacing returns the answer of override -replace.
+func replacing(student string) func(review.Facts) (review.Past, error) {
+	return func(f review.Facts) (review.Past, error) {
+		past, _, err := review.Replace(f, student)
+		return past, err
+	}
+}
+
 func (s *semester) replace(i int) {
 	if !s.isListed(i) || s.pupils[i].stale {
 		return
 	}
-	pages, _, err := s.open(false).Replace(s.id(i))
+	pages, err := s.open(false).Answer(replacing(s.id(i)))
 	require.NoError(s, err)
 	p := s.pupils[i]
 	p.byHand = false

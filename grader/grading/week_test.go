@@ -15,7 +15,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"distlabs/grader/intake/intaketest"
+	"distlabs/grader/marks"
 	"distlabs/grader/people"
+	"distlabs/grader/review"
 	"distlabs/grader/review/record"
 	"distlabs/grader/runner/runnertest"
 )
@@ -202,7 +204,12 @@ func (w *week) enterNewest(s *submitter) {
 
 // confirmPoints accepts a held student's points, if the grader allows that.
 func (w *week) confirmPoints(s *submitter) {
-	if _, g, err := w.open(false).Replace(s.login); err == nil {
+	var g *marks.Grade
+	_, err := w.open(false).Answer(func(f review.Facts) (past review.Past, err error) {
+		past, g, err = review.Replace(f, s.login)
+		return past, err
+	})
+	if err == nil {
 		s.allowed = append(s.allowed, g.Points)
 		w.tell("confirm %d points for %s", g.Points, s.login)
 		w.check()

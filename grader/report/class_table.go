@@ -110,12 +110,12 @@ func newStudentTable(v *classView) *studentTable {
 	t := &studentTable{Columns: columnsOf(v.Report.Lab), Choices: choicesOf(v), Rows: []*studentRow{}}
 	for _, g := range v.Grades {
 		row := t.rowOf(v.Report.Lab, g)
-		if g.Provisional && v.Report.HasStudent(g) { // otherwise the held grade has its own row
+		if g.Provisional && v.Outcome.HasStudent(g) { // otherwise the held grade has its own row
 			t.choose(row, byStatus, statusNotFinal)
 		}
 		t.Rows = append(t.Rows, row)
 	}
-	for _, g := range v.Report.Results {
+	for _, g := range v.Outcome.Results() {
 		if !record.Submitted(g) {
 			t.Rows = append(t.Rows, t.rowWithout(g))
 		}

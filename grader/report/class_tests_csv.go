@@ -22,18 +22,18 @@ var testColumns = []string{
 }
 
 // writeTests writes tests.csv, which has a row for each student and test. It is only for the staff.
-func writeTests(w io.Writer, r *Report) error {
+func writeTests(w io.Writer, r *classReport) error {
 	table := csv.NewWriter(w)
 	table.Write(testColumns) // table.Error reports a failed write
 	public := r.Policy().Public
 	var row []string // reused, because a large class has hundreds of thousands of rows
-	for i, g := range r.Results {
-		folder := ""
+	for _, s := range r.Students {
+		g, folder := s.Result, ""
 		if record.Submitted(g) {
 			folder = g.Slug
 		}
 		student := append([]string{format.Cell(g.Student)}, identifierCells(g)...)
-		student = append(student, format.Cell(r.Current.Students[i].Section), format.Cell(folder), yesOrNo(!g.Provisional))
+		student = append(student, format.Cell(s.Recorded.Section), format.Cell(folder), yesOrNo(!g.Provisional))
 		for _, p := range g.Parts {
 			attempted := record.Submitted(g) && !wasSkipped(g, p) && !p.OnlyStubs
 			part := slices.Concat(student, []string{p.Name, yesOrNo(attempted), strconv.Itoa(p.Points), strconv.Itoa(p.Max)})

@@ -14,8 +14,6 @@ import (
 
 	"distlabs/grader/marks"
 	"distlabs/grader/marks/markstest"
-	"distlabs/grader/review"
-	"distlabs/grader/review/record"
 )
 
 func TestRulesAndRunsInTheTableOfTests(t *testing.T) {
@@ -30,14 +28,14 @@ func TestRulesAndRunsInTheTableOfTests(t *testing.T) {
 		"TestCountsForTwo0A": slices.Repeat([]marks.Outcome{undecided}, 5),
 		"TestGreets0B":       slices.Repeat([]marks.Outcome{{Verdict: marks.Pass}}, 5),
 	}
-	r := withResults(New(Report{Review: review.Review{Lab: lab}}), []*marks.Grade{
+	r := withResults(&Report{Lab: lab}, nil, []*marks.Grade{
 		marks.Score(lab, marks.Submitted{Student: "ada"}, plan, nil, results, nil),
 		marks.Score(lab, marks.Submitted{Student: "ben"}, plan, nil, nil, &marks.Rejection{Cause: marks.CauseCompile}),
 	})
-	r.Results[0].Parts[0].Stubs = true
-	r.Results[0].Parts[0].Withheld = 0
-	r.Results[0].Parts[0].Tests[1].Withheld = 0
-	r.Disclosure = &record.Disclosure{Public: map[string]bool{"TestGreets0B": true}}
+	r.Students[0].Result.Parts[0].Stubs = true
+	r.Students[0].Result.Parts[0].Withheld = 0
+	r.Students[0].Result.Parts[0].Tests[1].Withheld = 0
+	r.Disclosure = &Disclosure{Public: map[string]bool{"TestGreets0B": true}}
 	var text strings.Builder
 	require.NoError(t, writeTests(&text, r))
 	rows, err := csv.NewReader(strings.NewReader(text.String())).ReadAll()
@@ -72,7 +70,7 @@ func TestColumnsAreDocumented(t *testing.T) {
 		return names
 	}
 	lab := &marks.Lab{On: []string{"lab4-raft"}, Parts: []marks.Part{{Name: "5A"}, {Name: "5B"}}}
-	require.Equal(t, gradeRows(withResults(New(Report{Review: review.Review{Lab: lab}}), nil))[0], documented("grades.csv"))
+	require.Equal(t, gradeRows(withResults(&Report{Lab: lab}, nil, nil))[0], documented("grades.csv"))
 	require.Equal(t, testColumns, documented("tests.csv"))
 }
 
@@ -89,7 +87,7 @@ func BenchmarkTestsCSV(b *testing.B) {
 	for i := range 1500 {
 		grades = append(grades, &marks.Grade{Student: "Student " + strconv.Itoa(i), Parts: []marks.PartScore{part}})
 	}
-	r := withResults(New(Report{Review: review.Review{Lab: markstest.Toy()}}), grades)
+	r := withResults(&Report{Lab: markstest.Toy()}, nil, grades)
 	for b.Loop() {
 		require.NoError(b, writeTests(io.Discard, r))
 	}

@@ -39,7 +39,7 @@ func (r *Report) staffFormats() []gradeFormat {
 type classFormat struct {
 	Name  string
 	What  string // its purpose, for the page
-	write func(w io.Writer, r *Report) error
+	write func(w io.Writer, r *classReport) error
 }
 
 var classFormats = []classFormat{
@@ -49,7 +49,7 @@ var classFormats = []classFormat{
 	{Name: "junit.xml", What: "JUnit", write: writeClassJUnit},
 }
 
-// uploadFormats are the files with grades for a platform. They may be withheld: see [review.Review.Withheld].
+// uploadFormats are the files with grades for a platform. They may be withheld: see [review.Assessment.Withheld].
 var uploadFormats = []classFormat{
 	{Name: "canvas.csv", What: "for Canvas", write: writeCanvas},
 	{Name: "moodle.csv", What: "for Moodle", write: writeMoodle},

@@ -11,6 +11,7 @@ import (
 	"distlabs/grader/intake"
 	"distlabs/grader/marks"
 	"distlabs/grader/report/reporttest"
+	"distlabs/grader/review"
 	"distlabs/grader/review/record"
 )
 
@@ -26,8 +27,22 @@ func importedLab() *marks.Lab {
 	}}
 }
 
+// write writes the files about a class, like a grading. The roster may be nil.
+func write(t *testing.T, r *Report, roster *record.Roster, grades []*marks.Grade) *review.Briefing {
+	t.Helper()
+	briefing, err := reporttest.Grade(r, r.Out, r.Lab, roster, grades)
+	require.NoError(t, err)
+	return briefing
+}
+
+// withResults returns the report on a first grading, without writing it. The roster may be nil.
+func withResults(r *Report, roster *record.Roster, grades []*marks.Grade) *classReport {
+	now := record.Inputs{Roster: roster}.Update(nil, r.Lab, grades)
+	return newClassReport(r, nil, review.Decide(review.Facts{Now: now, Lab: r.Lab, Grades: grades, Comment: r.Policy().Comment}))
+}
+
 // graded writes the report of an export. passed has the tests that each student or group passes.
-func graded(t *testing.T, r *Report, export string, passed map[string][]string) []*marks.Grade {
+func graded(t *testing.T, r *Report, roster *record.Roster, export string, passed map[string][]string) *review.Briefing {
 	t.Helper()
 	found, leftOut, err := intake.Discover([]string{export}, r.Lab.Dirs())
 	require.NoError(t, err)
@@ -53,9 +68,9 @@ func graded(t *testing.T, r *Report, export string, passed map[string][]string) 
 		require.NoError(t, r.Student(g))
 		grades = append(grades, g)
 	}
-	require.NoError(t, r.Write(grades))
+	briefing := write(t, r, roster, grades)
 	reporttest.MoodleTakes(t, readFile(t, r.Out, "moodle.csv"))
-	return grades
+	return briefing
 }
 
 func readFile(t *testing.T, path ...string) string {

@@ -55,9 +55,9 @@ func writeJUnit(w io.Writer, g *marks.Grade) error {
 
 // writeClassJUnit writes all results as a JUnit report with a suite for each student. The class names end in the
 // name of the student's folder.
-func writeClassJUnit(w io.Writer, class *Report) error {
+func writeClassJUnit(w io.Writer, class *classReport) error {
 	r := new(junitReport)
-	for _, g := range class.Results {
+	for _, g := range class.Results() {
 		s := junitSuiteOf(g, format.Plain(record.NameOf(g)), g.Parts...)
 		for i := range s.Cases {
 			s.Cases[i].Class += "." + strings.ReplaceAll(g.Slug, ".", "_")

@@ -13,6 +13,7 @@ import (
 
 	"distlabs/grader/internal/format"
 	"distlabs/grader/marks"
+	"distlabs/grader/review"
 	"distlabs/labrpc/simtest"
 )
 
@@ -188,7 +189,7 @@ func (v testView) Override() string {
 	if !v.Page.Staff || v.Prefix != "" || v.Points >= v.Max {
 		return ""
 	}
-	return v.Page.Report.OverrideTest(v.Page.Grade, v.Test, strconv.Itoa(v.Max))
+	return review.Commands{Out: v.Page.Report.Out}.OverrideTest(v.Page.Grade, v.Test, strconv.Itoa(v.Max))
 }
 
 // comesFirst reports whether the page shows a test among the failures. It does not show there what fails only because

@@ -13,7 +13,6 @@ import (
 
 	"distlabs/grader/internal/disk"
 	"distlabs/grader/marks"
-	"distlabs/grader/review/record"
 	"distlabs/labrpc/trace"
 )
 
@@ -98,7 +97,7 @@ func shareTrace(shown *marks.Grade, command, name, staff, student string) error 
 		return err
 	}
 	text := withCommand(useOwnDrawing(old, name), command)
-	redacted := record.Redact(shown, text)
+	redacted := Redact(shown, text)
 	if err := disk.ReplaceUnsynced(students, redacted); err != nil {
 		return err
 	}

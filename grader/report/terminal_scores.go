@@ -145,8 +145,8 @@ func writeCommonCauses(grades []*marks.Grade, p printer) {
 }
 
 // ReferenceResult returns a sentence about the reference solution's result, or "" if it wasn't graded.
-func (r *Report) ReferenceResult() string {
-	g := r.Reference
+func ReferenceResult(o *review.Outcome) string {
+	g := o.Reference
 	if g == nil {
 		return ""
 	}
@@ -158,7 +158,7 @@ func (r *Report) ReferenceResult() string {
 		}
 	})
 	switch {
-	case tests >= len(slices.Collect(r.Lab.Tests())):
+	case tests >= len(slices.Collect(o.Lab.Tests())):
 		return "The reference solution scored " + marks.ScoreOf(g) + "."
 	case passed < tests:
 		return fmt.Sprintf("The reference solution passed only %d of the %s that this submission failed.",

@@ -12,13 +12,12 @@ import (
 	"distlabs/grader/marks"
 	"distlabs/grader/people"
 	"distlabs/grader/report/reporttest"
-	"distlabs/grader/review"
 )
 
 // Quotation marks and backslashes in comments and names leave the rows of moodle.csv as they are.
 func TestMoodleReadsEveryRow(t *testing.T) {
 	awkward := []string{`main.go:3: undefined: "\"`, `\"`, `"\", \`, `C:\`, `a, \\`, `"`}
-	r := New(Report{Review: review.Review{Lab: importedLab(), Disclosed: make(map[string]*marks.Grade)}})
+	r := &Report{Lab: importedLab()}
 	var grades []*marks.Grade
 	for i, text := range awkward {
 		rejection := &marks.Rejection{Cause: marks.CauseCompile, Text: "the code does not compile", Lines: []string{text}}
@@ -26,10 +25,9 @@ func TestMoodleReadsEveryRow(t *testing.T) {
 		g.Slug = strconv.Itoa(i)
 		g.People = []people.Person{{Name: text, Email: text, Moodle: strconv.Itoa(80 + i)}}
 		grades = append(grades, g)
-		r.Disclosed[g.Slug] = g
 	}
 	var file strings.Builder
-	require.NoError(t, writeMoodle(&file, withResults(r, grades)))
+	require.NoError(t, writeMoodle(&file, withResults(r, nil, grades)))
 	reporttest.MoodleTakes(t, file.String())
 	rows := reporttest.ReadPHP(file.String())
 	require.Len(t, rows, 1+len(awkward), file.String())
@@ -47,19 +45,19 @@ func TestMoodleTakesZeros(t *testing.T) {
 	for _, most := range []float64{0.1, 1, 60, 100} {
 		worksheet := fmt.Sprintf("Identifier,Full name,Grade,Maximum grade,Last modified (grade)\n"+
 			"Participant 81,Ada,,%v,-\nParticipant 82,Ben,,%[1]v,-\n", most)
-		r := New(Report{Review: review.Review{Lab: importedLab(), Roster: readRoster(t, worksheet)}})
+		r, roster := &Report{Lab: importedLab()}, readRoster(t, worksheet)
 		moodle := reporttest.NewMoodle(most, 81, 82)
 		for n, points := range []int{60, 0, 30, 0, 60} {
 			var grades []*marks.Grade
 			for i, name := range []string{"Ada", "Ben"} {
 				rejection := &marks.Rejection{Cause: marks.CauseIngest, Text: "no file"}
 				g := marks.Score(r.Lab, marks.Submitted{Student: name}, marks.Plan{Runs: 1}, nil, nil, rejection)
-				g.Points = points
+				g.Parts[0].Tests[0].Points = points
 				g.People = []people.Person{{Name: name, Moodle: strconv.Itoa(81 + i)}}
 				grades = append(grades, g)
 			}
 			var file strings.Builder
-			require.NoError(t, writeMoodle(&file, withResults(r, grades)))
+			require.NoError(t, writeMoodle(&file, withResults(r, roster, grades)))
 			reporttest.MoodleTakes(t, file.String())
 			moodle.Students[82].Overridden = n > 0
 			moodle.Upload(t, file.String(), true)

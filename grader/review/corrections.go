@@ -14,9 +14,9 @@ import (
 // graded, so we remind the staff whenever the scoring changes.
 
 // correctionReminder returns lines about the charged corrections whose scoring has changed since the last command.
-func (r *Review) correctionReminder() (lines []string) {
-	for _, g := range r.Graded {
-		if !isCharged(g) || !r.hasNewScoring(g) {
+func (b *Briefing) correctionReminder() (lines []string) {
+	for _, g := range b.Outcome.Graded {
+		if !isCharged(g) || !b.hasNewScoring(g) {
 			continue
 		}
 		student := format.Quote(argumentFor(g))
@@ -24,7 +24,7 @@ func (r *Review) correctionReminder() (lines []string) {
 			student = "-- " + student
 		}
 		lines = append(lines, fmt.Sprintf("  %s (%s deducted): %s correct -undo -r %s %s", format.Plain(record.NameOf(g)),
-			format.Counted(g.Corrected.Cost, "point"), format.Grader(), format.Quote(r.Out), student))
+			format.Counted(g.Corrected.Cost, "point"), format.Grader(), format.Quote(b.Outcome.adviser.Out), student))
 	}
 	if lines == nil {
 		return nil
@@ -36,28 +36,29 @@ func (r *Review) correctionReminder() (lines []string) {
 func isCharged(g *marks.Grade) bool { return g.Corrected != nil && g.Corrected.Cost > 0 }
 
 // hasNewScoring reports whether the policies, weights or overrides for a corrected submission have changed.
-func (r *Review) hasNewScoring(g *marks.Grade) bool {
-	if r.printed.has(chargedFact(g), false) {
-		return !r.printed.has(r.scoringFact(g), false)
+func (b *Briefing) hasNewScoring(g *marks.Grade) bool {
+	o := b.Outcome
+	if o.printed.has(chargedFact(g), false) {
+		return !o.printed.has(b.scoringFact(g), false)
 	}
 	// Either the correction is new, or an earlier version wrote the report.
-	earlier := r.printed.earlier
+	earlier := o.facts.Was
 	if earlier == nil {
 		return false
 	}
 	hadOtherScoring := func(s *record.Student) bool {
-		return s.Submission == record.Key(g) && s.Basis.Scoring != r.Current.BasisOf(g).Scoring
+		return s.Submission == record.Key(g) && s.Basis.Scoring != o.Record.BasisOf(g).Scoring
 	}
-	isNew := func(o record.Override) bool { return !earlier.WrittenAt.IsZero() && o.When.After(earlier.WrittenAt) }
+	isNew := func(d record.Override) bool { return !earlier.WrittenAt.IsZero() && d.When.After(earlier.WrittenAt) }
 	return slices.ContainsFunc(earlier.Students, hadOtherScoring) ||
-		slices.ContainsFunc(r.overrideIndex.Concerning(g), isNew)
+		slices.ContainsFunc(o.overrides.Concerning(g), isNew)
 }
 
 // correctionFacts returns the digests that let the next command notice a change of the scoring.
-func (r *Review) correctionFacts() (digests []string) {
-	for _, g := range r.Graded {
+func (b *Briefing) correctionFacts() (digests []string) {
+	for _, g := range b.Outcome.Graded {
 		if isCharged(g) {
-			digests = append(digests, chargedFact(g), r.scoringFact(g))
+			digests = append(digests, chargedFact(g), b.scoringFact(g))
 		}
 	}
 	return digests
@@ -67,11 +68,11 @@ func chargedFact(g *marks.Grade) string { return digestOf(record.Key(g) + " pays
 
 // scoringFact returns a digest of how a submission is scored. It includes the overrides themselves, because a waiver
 // leaves no trace in the result if the corrected files pass the test.
-func (r *Review) scoringFact(g *marks.Grade) string {
+func (b *Briefing) scoringFact(g *marks.Grade) string {
 	var overrides []string
-	for _, o := range r.overrideIndex.Concerning(g) {
+	for _, o := range b.Outcome.overrides.Concerning(g) {
 		overrides = append(overrides, fmt.Sprintln(o.Test, o.Everybody, o.LeftOut, o.Points))
 	}
 	slices.Sort(overrides)
-	return digestOf(fmt.Sprintln(record.Key(g), r.Current.BasisOf(g).Scoring, overrides))
+	return digestOf(fmt.Sprintln(record.Key(g), b.Outcome.Record.BasisOf(g).Scoring, overrides))
 }

@@ -12,6 +12,7 @@ import (
 	"distlabs/grader/marks"
 	"distlabs/grader/report"
 	"distlabs/grader/report/reporttest"
+	"distlabs/grader/review"
 	"distlabs/grader/review/record"
 )
 
@@ -27,8 +28,29 @@ func importedLab() *marks.Lab {
 	}}
 }
 
+// A folder holds the report on importedLab.
+type folder struct {
+	report.Report
+	*review.Briefing // of the last write
+
+	roster     *record.Roster
+	isComplete bool
+}
+
+func newFolder(t *testing.T, roster *record.Roster) *folder {
+	return &folder{Report: report.Report{Out: t.TempDir(), Lab: importedLab()}, roster: roster}
+}
+
+func (r *folder) write(t *testing.T, grades []*marks.Grade) {
+	f, err := reporttest.Facts(r.Out, r.Lab, record.Inputs{Roster: r.roster}, grades)
+	require.NoError(t, err)
+	f.IsComplete = r.isComplete
+	r.Briefing, err = reporttest.Write(&r.Report, f)
+	require.NoError(t, err)
+}
+
 // graded writes the report of an export. passed has the tests that each student or group passes.
-func graded(t *testing.T, r *report.Report, export string, passed map[string][]string) []*marks.Grade {
+func graded(t *testing.T, r *folder, export string, passed map[string][]string) []*marks.Grade {
 	t.Helper()
 	found, leftOut, err := intake.Discover([]string{export}, r.Lab.Dirs())
 	require.NoError(t, err)
@@ -54,7 +76,7 @@ func graded(t *testing.T, r *report.Report, export string, passed map[string][]s
 		require.NoError(t, r.Student(g))
 		grades = append(grades, g)
 	}
-	require.NoError(t, r.Write(grades))
+	r.write(t, grades)
 	reporttest.MoodleTakes(t, readFile(t, r.Out, "moodle.csv"))
 	return grades
 }

@@ -18,32 +18,30 @@ import (
 
 // confirmAll does what override -replace everybody does.
 func (c *toyClass) confirmAll(kind doubt.Kind) error {
-	r, grades := c.open()
-	if _, err := r.ConfirmForClass(grades, kind); err != nil {
-		return err
+	past, _, err := review.ConfirmForClass(c.open(), kind)
+	if err == nil {
+		c.draw(c.answered(past))
 	}
-	return r.Write(grades)
+	return err
 }
 
 // Each kind of doubt is one decision, however many students it holds, and one command settles it.
 func TestADoubtIsOneDecision(t *testing.T) {
 	for kind := range doubt.Meanings {
-		c := newToyClass(t, t.TempDir(), classList)
+		c := newToyClass(t, "", classList)
 		c.facts.Doubts = []doubt.Doubt{{Kind: kind, Penalty: 1, About: []string{"other"}}}
 		for name := range c.Submissions {
 			c.Submissions[name] = c.facts
 		}
-		_, err := c.Decide(c.grades)
-		require.NoError(t, err)
-		require.NoError(t, c.Store())
-		require.Len(t, c.Agenda().Questions(), 1, kind)
+		c.decideAfter(nil, monday)
+		require.Len(t, c.Agenda().Questions, 1, kind)
 		require.Equal(t, 1, c.OpenCases(), kind)
-		require.Equal(t, 1, strings.Count(strings.Join(c.News(), "\n"), "-replace everybody "+string(kind)), kind)
+		require.Equal(t, 1, strings.Count(strings.Join(c.GradingNews(), "\n"), "-replace everybody "+string(kind)), kind)
 
-		c.Opened = true
-		_, err = c.ConfirmForClass(c.grades, kind)
+		past, _, err := review.ConfirmForClass(c.later(c.Past()), kind)
 		require.NoError(t, err)
-		require.Len(t, c.Rows(review.InCanvas), 3, kind)
+		c.Outcome = review.Decide(c.later(past))
+		require.Len(t, c.Outcome.Rows(review.InCanvas), 3, kind)
 	}
 }
 
@@ -69,7 +67,7 @@ func TestAcceptingOneDoubtLeavesTheOthers(t *testing.T) {
 	c := newToyClass(t, t.TempDir(), classList)
 	c.facts.Doubts = []doubt.Doubt{{Kind: doubt.LooseFiles}, {Kind: doubt.LateOnCanvas, Penalty: 1}}
 	c.write()
-	require.Contains(t, strings.Join(c.News(), "\n"), doubt.LateOnCanvas.Meaning().Reason)
+	require.Contains(t, strings.Join(c.GradingNews(), "\n"), doubt.LateOnCanvas.Meaning().Reason)
 	require.NoError(t, c.confirmAll(""))
 	require.Error(t, c.confirmAll(""))
 	require.Error(t, c.confirmAll("typo"))
@@ -83,37 +81,25 @@ func TestAcceptingOneDoubtLeavesTheOthers(t *testing.T) {
 // A row that may have been uploaded is left out until the gradebook is downloaded again. Writing it again in the meantime
 // doesn't extend that period.
 func TestAnOldGradebookLeavesRowsOut(t *testing.T) {
-	out := t.TempDir()
-	command := func(downloadedHoursAgo time.Duration, adaDaysLate int) *toyClass {
-		c := newToyClass(t, out, canvasBook)
-		c.Roster = rosterSavedAt(t, canvasBook, time.Now().Add(-downloadedHoursAgo*time.Hour))
+	var last *toyClass
+	command := func(hour, downloadedAt time.Duration, adaDaysLate int) *toyClass {
+		c := newToyClass(t, "", canvasBook)
+		c.Roster = rosterSavedAt(t, canvasBook, monday.Add(downloadedAt*time.Hour))
 		c.submit(c.ada, adaDaysLate)
-		c.write()
+		last = c.decideAfter(last, monday.Add(hour*time.Hour))
 		return c
 	}
-	hoursPass := func(c *toyClass, n time.Duration) {
-		for _, h := range c.Uploads.Histories() {
-			h.UnseenSince = h.UnseenSince.Add(-n * time.Hour)
-			for i := range h.Rows {
-				h.Rows[i].At = h.Rows[i].At.Add(-n * time.Hour)
-			}
-		}
-		require.NoError(t, c.Uploads.Write(out))
-	}
-	hoursPass(command(100, 1), 7)
-	c := command(100, 1)
-	require.True(t, c.isUploaded())
-
-	hoursPass(c, 7)
+	command(0, -100, 1)
+	require.Len(t, command(7, -100, 1).Outcome.Rows(review.InCanvas), 3)
 	for range 2 { // every command says so
-		c = command(100, 0)
-		require.Empty(t, c.Rows(review.InCanvas))
-		c.requireHeld("")
+		c := command(14, -100, 0)
+		require.Empty(t, c.Outcome.Rows(review.InCanvas))
+		require.Empty(t, c.adasHold())
 		require.Equal(t, 1, c.OpenCases())
-		news := c.News()
+		news := c.GradingNews()
 		require.Regexp(t, `leaves out 3 grades.* of ada are NOT UPLOADED.* override .*-roster FILE$`, news[len(news)-2])
 	}
-	require.Len(t, command(0, 0).Rows(review.InCanvas), 3)
+	require.Len(t, command(15, 15, 0).Outcome.Rows(review.InCanvas), 3)
 }
 
 func rosterSavedAt(t *testing.T, text string, at time.Time) *record.Roster {

@@ -51,11 +51,11 @@ func (c *toyClass) gradeAgain(change func(c *toyClass)) *toyClass {
 // decide does what override does.
 func (c *toyClass) decide(all ...record.Override) {
 	require.NoError(c.t, record.WriteOverrides(c.Out, all))
-	r, grades := c.open()
-	for _, g := range grades {
-		require.NoError(c.t, r.Student(g))
+	f := c.open()
+	for _, g := range f.Grades {
+		require.NoError(c.t, c.pages().Student(g))
 	}
-	require.NoError(c.t, r.Write(grades))
+	c.draw(f)
 }
 
 // uploadedClass returns a class whose grades are final.
@@ -121,19 +121,19 @@ func TestWhichFallsAreHeld(t *testing.T) {
 		}, true},
 	} {
 		t.Run(name, func(t *testing.T) {
-			c := uploadedClass(t).gradeAgain(tc.change)
-			require.Equal(t, !tc.isHeld, c.isUploaded())
-			require.Equal(t, tc.isHeld, c.FirstCause() == review.Fallen)
+			c := secondGrading(t, canvasBook, tc.change)
+			require.Equal(t, !tc.isHeld, c.hasRowForAda())
+			require.Equal(t, tc.isHeld, c.adasHold() == "fallen")
 		})
 	}
 }
 
 func TestAFallSaysThatTheFilesWereCorrected(t *testing.T) {
 	c := uploadedClass(t).gradeAgain(func(c *toyClass) {
-		c.ada.Corrected = new(marks.Corrected)
+		c.ada.Correct(new(marks.Corrected))
 		stricter(c)
 	})
-	c.requireHeld(review.Fallen.Reason())
+	c.requireHeld(reasonOf("fallen"))
 	page := readFile(t, c.Out, "index.html")
 	require.Contains(t, page, "with the corrected files")
 	require.NotContains(t, page, "same files")
@@ -141,7 +141,7 @@ func TestAFallSaysThatTheFilesWereCorrected(t *testing.T) {
 
 func TestAFallStaysHeldUntilItIsSettled(t *testing.T) {
 	c := uploadedClass(t).gradeAgain(stricter).gradeAgain(stricter)
-	c.requireHeld(review.Fallen.Reason())
+	c.requireHeld(reasonOf("fallen"))
 
 	c = c.gradeAgain(func(c *toyClass) {
 		c.facts.Setup.Scoring = "other"
@@ -186,7 +186,7 @@ func TestALowerUploadNamesBothGrades(t *testing.T) {
 		c.ada.Commit = "4567def"
 		stricter(c)
 	})
-	require.Contains(t, c.News(), "ada: canvas.csv gives 4 instead of 8")
+	require.Contains(t, c.GradingNews(), "ada: canvas.csv gives 4 instead of 8")
 }
 
 func TestARevertedTestOrAResubmissionEndsTheHold(t *testing.T) {
@@ -213,7 +213,7 @@ func TestAWaiverDoesNotHideAFall(t *testing.T) {
 	c := uploadedClass(t)
 	c.decide(record.Override{Everybody: true, Test: firstTest, Points: 4})
 	c = c.gradeAgain(func(c *toyClass) { c.fail(c.ada, firstTest, secondTest) })
-	require.Equal(t, []string{secondTest}, c.Current.Students[0].Fall.Tests)
+	require.Equal(t, []string{secondTest}, c.Outcome.Record.Students[0].Fall.Tests)
 	require.False(t, c.isUploaded())
 }
 
@@ -228,7 +228,7 @@ func TestAnAcceptanceCoversOnlyWhatTheStaffSaw(t *testing.T) {
 	c.confirm("")
 	require.Contains(t, readFile(t, c.Out, review.InCanvas.File), "ben,")
 	c.confirm("ada")
-	c.requireHeld(review.Fallen.Reason())
+	c.requireHeld(reasonOf("fallen"))
 	c.confirm("ada")
 	c.requireHeld("")
 	c.gradeAgain(staleAndStricter).requireHeld("")
@@ -254,7 +254,7 @@ func TestAFinalGradeOutlastsAnIncompleteGrading(t *testing.T) {
 		"withheld points": func(c *toyClass) { c.ada.BreakAll("the disk is full") },
 	} {
 		t.Run(name, func(t *testing.T) {
-			uploadedClass(t).gradeAgain(incomplete).gradeAgain(stricter).requireHeld(review.Fallen.Reason())
+			uploadedClass(t).gradeAgain(incomplete).gradeAgain(stricter).requireHeld(reasonOf("fallen"))
 		})
 	}
 }
@@ -264,7 +264,7 @@ func TestTheClassIsAskedOnceAboutFalls(t *testing.T) {
 		c.fail(c.ada, firstTest)
 		c.fail(c.grades[1], firstTest, secondTest)
 	})
-	news := strings.Join(c.News(), "\n")
+	news := strings.Join(c.GradingNews(), "\n")
 	require.Equal(t, 1, strings.Count(news, "-replace"), news)
 	require.Contains(t, news, firstTest+" (2 students), "+secondTest+" (1 student)")
 	require.Equal(t, 1, strings.Count(readFile(t, c.Out, "index.html"), "-replace everybody"))
@@ -278,7 +278,7 @@ func TestFallsWaitForTheQuestionAboutGroups(t *testing.T) {
 	c.Doubts.HoldsZeros = true
 	stricter(c)
 	c.write()
-	require.Contains(t, c.FallAdvice("STUDENT"), "-replace STUDENT")
+	require.Contains(t, c.Outcome.FallAdvice("STUDENT"), "-replace STUDENT")
 	c.confirm("")
 	require.False(t, c.isUploaded())
 	c.confirm("")
@@ -290,7 +290,7 @@ func TestAnAcceptedTimeLeavesTheClassPage(t *testing.T) {
 		c.facts.RejectedTime = "now Monday, but these files were submitted on Sunday"
 		c.ada.TimeRemarks = []string{c.facts.RejectedTime}
 	})
-	c.requireHeld(review.NewTime.Reason())
+	c.requireHeld(reasonOf("new-time"))
 	c.confirm("ada")
 	require.NotContains(t, readFile(t, c.Out, "index.html"), `id="decisions"`)
 }

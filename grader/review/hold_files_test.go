@@ -28,13 +28,13 @@ func withoutWork(g *marks.Grade, part int) {
 
 func TestPointsForEverybodyLiftNoHold(t *testing.T) {
 	for want, change := range map[review.Cause]func(c *toyClass){
-		review.StillWorking: func(c *toyClass) { c.facts.ReadAt = toyDeadline.Add(-time.Hour) },
-		review.Unowned: func(c *toyClass) {
+		"still-working": func(c *toyClass) { c.facts.ReadAt = toyDeadline.Add(-time.Hour) },
+		"unowned": func(c *toyClass) {
 			second := review.ToyGrade(c.Lab, "second try by ada", nil)
 			second.People = []people.Person{{Name: second.Student, Email: "private@example.org"}} // so it isn't suggested
 			c.grades = append(c.grades, second)
 		},
-		review.LostFiles: func(c *toyClass) {
+		"lost-files": func(c *toyClass) {
 			first := newToyClass(t, c.Out, classList)
 			withoutWork(first.ada, 0)
 			first.ada.Parts[0].Stubs = false
@@ -53,9 +53,8 @@ func TestPointsForEverybodyLiftNoHold(t *testing.T) {
 		test := c.Lab.Parts[0].Tests[0]
 		waiver := record.Override{Everybody: true, Test: test.Name, Points: test.Points}
 		require.NoError(t, record.WriteOverrides(c.Out, []record.Override{waiver}))
-		r, grades := c.open()
-		require.NoError(t, r.Write(grades))
-		require.Positive(t, grades[0].Points)
+		c.draw(c.open())
+		require.Positive(t, c.Outcome.Graded[0].Points)
 		c.requireHeld(want.Reason())
 	}
 }
@@ -72,7 +71,7 @@ func TestGradingNamesEveryoneWithoutFeedback(t *testing.T) {
 	c.grades[2].Files = nil
 	c.write()
 	require.NoFileExists(t, filepath.Join(c.Out, clonesFile))
-	for _, text := range []string{strings.Join(c.News(), "\n"), readFile(t, c.Out, "index.html")} {
+	for _, text := range []string{strings.Join(c.GradingNews(), "\n"), readFile(t, c.Out, "index.html")} {
 		require.Regexp(t, `no feedback for ben, .* final`, text)
 		require.Regexp(t, `no feedback for ada, .* by hand .*students`, text)
 		require.Regexp(t, `no feedback for cleo, .*students`, text)
@@ -96,6 +95,6 @@ func TestAnUnmatchedExtensionAndLateCommits(t *testing.T) {
 	} {
 		c.ada.Choice = &marks.Choice{Rule: commits.Best, Candidates: append([]marks.Candidate{{Scores: onTime}}, tc.late...)}
 		extension := record.Extension{Until: toyDeadline.AddDate(0, 0, tc.days)}
-		require.Equal(t, tc.couldGain, c.CouldGainFrom(c.ada, c.facts, extension), name)
+		require.Equal(t, tc.couldGain, review.CouldGainFrom(c.Lab, c.ada, c.facts, extension), name)
 	}
 }

@@ -34,19 +34,19 @@ func violationOf(rule string) marks.Failure {
 }
 
 func TestAnUnclearExtensionHoldsBackARepository(t *testing.T) {
-	r := &Review{Lab: markstest.Toy()}
-	perfect := toyGrade(r.Lab, "ada", nil)
-	causeOf := func(g *marks.Grade, s record.Submission) cause {
+	lab := markstest.Toy()
+	perfect := toyGrade(lab, "ada", nil)
+	causeOf := func(g *marks.Grade, s record.Submission) Cause {
 		state := onPlatform{grade: g, today: result{graded: true, submission: s}}
-		return questionsAbout(r.factsAbout(new(record.Student), state)).next().cause
+		return questionsAbout(gradeFacts{onPlatform: state, lab: lab, class: new(record.Record), recorded: new(record.Student)}).next().cause
 	}
 	today := record.Submission{Deadline: deadline.Deadline{Open: "the date cannot be read"}}
 	require.Equal(t, noCause, causeOf(perfect, today), "it isn't a repository")
 	today.ReadAt = time.Now()
 	require.Equal(t, unclearExtension, causeOf(perfect, today))
 
-	flawed := toyGrade(r.Lab, "ada", map[string]marks.Failure{"TestGreets0B": violationOf("Greets")})
-	for g, want := range map[*marks.Grade]cause{perfect: noCause, flawed: unclearExtension} {
+	flawed := toyGrade(lab, "ada", map[string]marks.Failure{"TestGreets0B": violationOf("Greets")})
+	for g, want := range map[*marks.Grade]Cause{perfect: noCause, flawed: unclearExtension} {
 		g.Choice = &marks.Choice{
 			Candidates: []marks.Candidate{{Scores: choose.ScoresOf(g)}},
 			Doubts:     []commits.Doubt{{Kind: commits.Extension}},

@@ -7,8 +7,6 @@ import (
 	"strconv"
 	"time"
 
-	"distlabs/grader/internal/format"
-	"distlabs/grader/internal/warning"
 	"distlabs/grader/marks"
 	"distlabs/grader/people"
 	"distlabs/grader/review/record"
@@ -29,21 +27,16 @@ type Standing struct {
 	Grade *marks.Grade // the result that Points comes from
 
 	Listed   bool // the student is on a roster that the report has read
-	OnRoster bool // the student is on [Review.Roster]
-	Added    bool // the student is on Review.Roster, but on no earlier roster
+	OnRoster bool // the student is on the roster that the command has read
+	Added    bool // the student is on that roster, but on no earlier one
 	HasNone  bool // the column hand_in confirms that the student has no submission
 }
 
-// Standings returns the points of each student, as grades.csv lists them. It writes nothing.
-func (r *Review) Standings(grades []*marks.Grade) ([]Standing, error) {
-	if err := r.prepare(grades); err != nil {
-		return nil, err
-	}
-	all := make([]Standing, len(r.Results))
-	for i, f := range r.finalities() {
-		g := r.Results[i]
-		recorded := r.Current.Students[i]
-		all[i] = Standing{
+// Standings returns the points of each student, as grades.csv lists them.
+func (a *Assessment) Standings() (all []Standing) {
+	for _, student := range a.Students {
+		g, recorded := student.Result, student.Recorded
+		s := Standing{
 			Student:  g.Student,
 			Person:   recorded.Identity(),
 			Points:   g.Points,
@@ -55,66 +48,61 @@ func (r *Review) Standings(grades []*marks.Grade) ([]Standing, error) {
 			Added:    recorded.Added,
 			HasNone:  people.Row{HandIn: recorded.HandIn}.HasNone(),
 		}
-		r.addFinality(&all[i], f)
+		a.addFinality(&s, student)
+		all = append(all, s)
 	}
-	return all, nil
+	return all
 }
 
 // addFinality adds whether a student's points count for the course grade, and what the gradebook has in their place.
-func (r *Review) addFinality(s *Standing, f finality) {
-	row := uploadRow{f.home, decide(f.home, f.questions)}
+func (a *Assessment) addFinality(s *Standing, student *Student) {
+	row := student.rows[student.home.platform]
 	switch {
-	case row.now.frozen && !r.Gradebook().IsLocked():
+	case row.now.frozen && !a.Gradebook().IsLocked():
 		s.Open = "the grade was overridden or locked in Moodle's gradebook, and the worksheet doesn't show that grade. " +
 			`Clear "Override" or the lock in "Single view", enter the grade in the assignment itself, and pass a new ` +
 			"worksheet with -roster"
 		return
 	case row.cause == byHand:
-		r.addGradeByHand(s, row)
+		a.addGradeByHand(s, row)
 		return
 	case row.cause == reopened:
-		s.Note = r.describe(row.question, s.Person)
+		s.Note = a.adviser.describe(row.question, s.Person)
 	}
-	open := f.questions
+	open := slices.Clone(student.questions)
 	if !row.today.hasPoints() {
-		open = slices.DeleteFunc(open, func(q question) bool { return q.cause.isLeftToTotal })
+		open = slices.DeleteFunc(open, func(q question) bool { return q.isLeftToTotal })
 	}
 	if open.isHeld() {
-		s.Open = r.describe(open.next(), s.Person)
+		s.Open = a.adviser.describe(open.next(), s.Person)
 	}
 }
 
 // addGradeByHand replaces a student's points with the platform's grade or excuse.
-func (r *Review) addGradeByHand(s *Standing, u uploadRow) {
+func (a *Assessment) addGradeByHand(s *Standing, u uploadRow) {
 	grade, err := strconv.ParseFloat(u.now.shown(), 64)
 	switch {
 	case u.now.isExcused():
 		s.Excused = true
 	case err != nil:
 		u.reason = "the grade entered by hand is not a number"
-		s.Open = r.describe(u.question, s.Person)
+		s.Open = a.adviser.describe(u.question, s.Person)
 	default:
 		most := float64(maximum(u.grade))
-		s.ByHand = new(grade * most / cmp.Or(u.today.maxGrade, r.Gradebook().Points, most, 1))
+		s.ByHand = new(grade * most / cmp.Or(u.today.maxGrade, a.Gradebook().Points, most, 1))
 		s.Note = fmt.Sprintf("graded by hand (%s), which takes precedence", u.detail)
 		s.Deducted = 0
 		s.Missing = false
 	}
 }
 
-// describe returns a question about a student, and the way to settle it.
-func (r *Review) describe(q question, student people.Person) string {
-	return q.withDetail(q.reason) + ". " + r.advice(q, record.Identifier(student))
-}
-
 // Unseen returns a line if the platform's grades may have been changed by hand since the report last saw them, or "".
-// It is valid after [Review.Standings].
-func (r *Review) Unseen() string {
-	if r.Gradebook().Choices != nil {
-		return unknownColumn.reason + ", so excused students and grades entered by hand may be missing: " +
-			"grade again with " + unknownColumn.flag
+func (a *Assessment) Unseen() string {
+	if a.Gradebook().Choices != nil {
+		return unknownColumn.meaning().reason + ", so excused students and grades entered by hand may be missing: " +
+			"grade again with " + unknownColumn.meaning().flag
 	}
-	if !r.isUnseenSince(r.Uploads.lastWritten()) {
+	if !a.isUnseenSince(a.uploads.lastWritten()) {
 		return ""
 	}
 	return unseen + ": download the worksheet or gradebook again, then rerun the command and pass it with -roster"
@@ -123,33 +111,9 @@ func (r *Review) Unseen() string {
 const unseen = "the gradebook has not been read since the upload files were written, so the report may be missing " +
 	"grades entered by hand"
 
-// aboutOldGradebook returns lines if the upload files leave out grades because the gradebook is too old. Otherwise it is
-// like Unseen, for a command that has written grades. Not every such command can be repeated, so it names one that only
-// reads the gradebook.
-func (r *Review) aboutOldGradebook() (lines []string) {
-	command := r.overrideCommand(newRoster, "")
-	for _, p := range r.platforms() {
-		rows := r.rowsWith(p, oldGradebook)
-		if len(rows) == 0 {
-			continue
-		}
-		line := fmt.Sprintf("%s leaves out %s, because %s.", p.File, format.Counted(len(rows), "grade"), oldGradebook.reason)
-		changed := slices.DeleteFunc(rows, func(u uploadRow) bool { return u.before.lastRow().Grade == u.today.grade })
-		if len(changed) > 0 {
-			line += fmt.Sprintf(" The new points of %s are NOT UPLOADED.", someStudents(changed))
-		}
-		lines = append(lines, line+" Download the gradebook again, and run: "+command)
-	}
-	earlier := r.Uploads.all.Earlier
-	if lines == nil && r.Uploads.lastWritten().After(earlier) && r.isUnseenSince(earlier) {
-		return []string{warning.UnseenGradebook.Textf("%s. Download it, and run: %s", unseen, command).String()}
-	}
-	return lines
-}
-
 // isUnseenSince reports whether grades were written at a time, and the report has seen no gradebook since.
-func (r *Review) isUnseenSince(written time.Time) bool {
-	book := r.Gradebook()
-	isUsed := r.Uses(InMoodle) || r.Uses(InCanvas)
+func (a *Assessment) isUnseenSince(written time.Time) bool {
+	book := a.Gradebook()
+	isUsed := a.Uses(InMoodle) || a.Uses(InCanvas)
 	return isUsed && !written.IsZero() && (!book.ShowsGrades() || written.After(book.FirstSavedAt))
 }

@@ -8,20 +8,17 @@ import (
 
 	"distlabs/grader/marks"
 	"distlabs/grader/marks/markstest"
-	"distlabs/grader/report"
 	"distlabs/grader/review"
+	"distlabs/grader/review/record"
 )
 
-// newsAfter writes a report for each grading, and returns what the last one prints. A grading has a letter for each of
+// newsAfter decides about each grading, and returns what the last one prints. A grading has a letter for each of
 // ada, ben and cleo: p if all tests pass, f if all fail, and ? if it was stopped before they ran.
-func newsAfter(t *testing.T, gradings string) string {
-	lab, out := markstest.Toy(), t.TempDir()
-	var r *report.Report
-	for grading := range strings.FieldsSeq(gradings) {
-		r = report.New(report.Report{
-			Review: review.Review{Out: out, Lab: lab, Stopped: strings.Contains(grading, "?")},
-			Plan:   marks.Plan{Runs: 1},
-		})
+func newsAfter(gradings string) string {
+	lab := markstest.Toy()
+	var past review.Past
+	var briefing *review.Briefing
+	for n, grading := range strings.Fields(gradings) {
 		var grades []*marks.Grade
 		for i, letter := range grading {
 			var o marks.Outcome
@@ -34,18 +31,26 @@ func newsAfter(t *testing.T, gradings string) string {
 					results[test.Name] = []marks.Outcome{o}
 				}
 			}
-			g := marks.Score(lab, marks.Submitted{Student: []string{"ada", "ben", "cleo"}[i]}, r.Plan, nil, results, nil)
-			require.NoError(t, r.Student(g))
+			g := marks.Score(lab, marks.Submitted{Student: []string{"ada", "ben", "cleo"}[i]}, marks.Plan{Runs: 1}, nil, results, nil)
 			grades = append(grades, g)
 		}
-		require.NoError(t, r.Write(grades))
+		briefing = review.Decide(review.Facts{
+			Past:      past,
+			Now:       record.Inputs{}.Update(past.Was, lab, grades),
+			Lab:       lab,
+			Grades:    grades,
+			At:        monday.AddDate(0, 0, n),
+			IsStopped: strings.Contains(grading, "?"),
+			Comment:   func(*marks.Grade) string { return "" },
+		}).Brief(review.Feedback{})
+		past = briefing.Past()
 	}
-	return strings.Join(r.News(), "\n")
+	return strings.Join(briefing.GradingNews(), "\n")
 }
 
 func TestResumingListsTheChangesSinceTheLastFinishedGrading(t *testing.T) {
 	for _, gradings := range []string{"?? p? pp", "pp ?? pp", "pp f? pp", "fp p? pp pp"} {
-		require.NotContains(t, newsAfter(t, gradings), "changed", gradings)
+		require.NotContains(t, newsAfter(gradings), "changed", gradings)
 	}
 	for gradings, want := range map[string]string{
 		"pf p? pp":    "ben: 0 points, now 10",
@@ -53,10 +58,10 @@ func TestResumingListsTheChangesSinceTheLastFinishedGrading(t *testing.T) {
 		"p? pp pf":    "ben: 10 points, now 0",
 		"pp pp? ppp":  "cleo: new in the report, with 10 points; cause: files",
 	} {
-		require.Contains(t, newsAfter(t, gradings), "for 1 student:\n  "+want, gradings)
+		require.Contains(t, newsAfter(gradings), "for 1 student:\n  "+want, gradings)
 	}
 }
 
 func TestAFirstGradingDoesNotMentionAnUpload(t *testing.T) {
-	require.Equal(t, "1 student gets a zero: ben.", newsAfter(t, "pf"))
+	require.Equal(t, "1 student gets a zero: ben.", newsAfter("pf"))
 }

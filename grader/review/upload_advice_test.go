@@ -14,9 +14,7 @@ import (
 
 	"distlabs/grader/intake/intaketest"
 	"distlabs/grader/people"
-	"distlabs/grader/report"
 	"distlabs/grader/report/reporttest"
-	"distlabs/grader/review"
 	"distlabs/grader/review/record"
 )
 
@@ -88,7 +86,7 @@ func TestMoodleImportsAllGrades(t *testing.T) {
 	}
 	eve := regexp.MustCompile(`Zur Bewertung abgegeben(","Standard.*,Ja,)".*"`)
 	worksheet = eve.ReplaceAllString(worksheet, "Keine Abgabe$1-")
-	r := report.New(report.Report{Review: review.Review{Out: t.TempDir(), Lab: importedLab(), Roster: readRoster(t, worksheet)}})
+	r := newFolder(t, readRoster(t, worksheet))
 	grades := graded(t, r, export, map[string][]string{
 		"Team 1":    {"TestCounts0A", "TestTwice0A", "TestGreets0B"},
 		"late team": {"TestCounts0A"},
@@ -111,12 +109,12 @@ func TestMoodleImportsAllGrades(t *testing.T) {
 		Points:  13,
 		Reason:  "a typing error",
 	}}))
-	require.NoError(t, r.Write(grades))
+	r.write(t, grades)
 	require.Equal(t, 2, moodle.Upload(t, readFile(t, r.Out, "moodle.csv"), false),
 		"only the grades of this group have changed")
 	require.Equal(t, map[int]float64{17: 80, 18: 80, 19: 100, 20: 100, 21: 0}, moodle.Shown())
 	require.Equal(t, []string{
-		r.AboutOldGradebook()[0],
+		r.Outcome.AboutOldGradebook()[0],
 		"moodle.csv: 60 points are converted to 100, the assignment's maximum grade in Moodle",
 		`moodle.csv: when you upload it, tick "Allow updating records that have been modified ` +
 			`more recently in Moodle than in the spreadsheet"`,
@@ -124,7 +122,7 @@ func TestMoodleImportsAllGrades(t *testing.T) {
 			`In Moodle 5, set "Grade penalties" to "No" in the assignment's settings`,
 		"feedback-moodle.zip has no page for Team 1: Cleo Cap; Dan O'Dash: Moodle can't find them, or might mistake " +
 			"their group's number for another student's. Send them their reports from the students folder yourself",
-	}, r.Imports(grades))
+	}, r.Imports())
 }
 
 // Without a worksheet, the points stay as they are, and the staff see which maximum the assignment must have. Without
@@ -133,18 +131,16 @@ func TestMoodleWithoutAWorksheet(t *testing.T) {
 	export := intaketest.Zip(t, filepath.Join(t.TempDir(), "export.zip"),
 		intaketest.File("Ada Lovelace_81_assignsubmission_file/counter.go"))
 	passed := map[string][]string{"Ada Lovelace": {"TestCounts0A", "TestTwice0A"}}
-	r := report.New(report.Report{Review: review.Review{
-		Out: t.TempDir(), Lab: importedLab(), Roster: readRoster(t, "Name,SID\nAda Lovelace,1001\n"),
-	}})
-	grades := graded(t, r, export, passed)
+	r := newFolder(t, readRoster(t, "Name,SID\nAda Lovelace,1001\n"))
+	graded(t, r, export, passed)
 	require.Equal(t, map[int]float64{81: 60}, reporttest.MoodleTakes(t, readFile(t, r.Out, "moodle.csv")))
-	require.Contains(t, r.Imports(grades)[0], "must be 60")
-	require.Contains(t, strings.Join(r.Imports(grades), "\n"), "may replace grades and comments")
+	require.Contains(t, r.Imports()[0], "must be 60")
+	require.Contains(t, strings.Join(r.Imports(), "\n"), "may replace grades and comments")
 
-	r = report.New(report.Report{Review: review.Review{Out: t.TempDir(), Lab: importedLab()}})
-	grades = graded(t, r, export, passed)
+	r = newFolder(t, nil)
+	graded(t, r, export, passed)
 	require.NotContains(t, readFile(t, r.Out, "moodle.csv"), "81")
-	require.Contains(t, strings.Join(r.Imports(grades), "\n"), "Ada Lovelace: the student's participant number is unknown")
+	require.Contains(t, strings.Join(r.Imports(), "\n"), "Ada Lovelace: the student's participant number is unknown")
 }
 
 // Canvas imports all grades of a class with bonus points, an override, late submissions and a group.
@@ -165,9 +161,8 @@ func TestCanvasImportsAllGrades(t *testing.T) {
 "Dash, Dan",504,s4,dan,DS,team_7
 "Eck, Eve",505,s5,eve,DS,
 `
-	r := report.New(report.Report{Review: review.Review{
-		Out: t.TempDir(), Lab: importedLab(), Roster: readRoster(t, roster), Complete: true,
-	}})
+	r := newFolder(t, readRoster(t, roster))
+	r.isComplete = true
 	grades := graded(t, r, export, map[string][]string{
 		"lovelaceada": {"TestCounts0A", "TestTwice0A", "TestGreets0B"},
 		"latebit":     {"TestCounts0A"},
@@ -192,22 +187,22 @@ func TestCanvasImportsAllGrades(t *testing.T) {
 		Points:  40,
 		Reason:  "a typing error",
 	}}))
-	require.NoError(t, r.Write(grades))
+	r.write(t, grades)
 	canvas.upload(t, readFile(t, r.Out, "canvas.csv"))
 	require.Equal(t, map[string]float64{"501": 66, "502": 35, "503": 55, "504": 55, "505": 0},
 		canvas.scores["Lab 0: a toy"])
-	require.Contains(t, r.Imports(grades)[0], "gradebook has not been read")
-	lines := r.Imports(grades)[1:]
+	require.Contains(t, r.Imports()[0], "gradebook has not been read")
+	lines := r.Imports()[1:]
 	require.Len(t, lines, 3)
 	require.Contains(t, lines[0], "60 points")
 	require.Contains(t, lines[1], "Late Policies")
 	require.Contains(t, lines[2], "excused")
 
 	// Without a roster, Canvas finds the students by the ids in the export, or by the login.
-	alone := report.New(report.Report{Review: review.Review{Out: t.TempDir(), Lab: importedLab()}})
+	alone := newFolder(t, nil)
 	grades[0].People = []people.Person{{Name: "Ada", Login: "ada"}}
 	grades[0].Canvas = ""
-	require.NoError(t, alone.Write(grades[:2]))
+	alone.write(t, grades[:2])
 	canvas.students["ada"] = "501"
 	canvas.upload(t, readFile(t, alone.Out, "canvas.csv"))
 }

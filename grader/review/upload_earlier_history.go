@@ -2,7 +2,6 @@ package review
 
 import (
 	"cmp"
-	"encoding/json"
 	"maps"
 	"os"
 	"path/filepath"
@@ -169,53 +168,43 @@ func (r *history) importGrade(last sentRow) {
 // ourBeginning matches the first sentence of most comments of the grader.
 var ourBeginning = regexp.MustCompile(`^(<p>)?\d+ of \d+ tests (passed|failed)\.`)
 
+// IsImported reports whether any history is from an earlier version, and still has to be completed. u may be nil.
+func (u *Uploads) IsImported() bool {
+	return u != nil && slices.ContainsFunc(slices.Collect(maps.Values(u.all.Histories)), func(h *history) bool { return h.Imported })
+}
+
 // completeImported adds to an imported history what the report has written for a student before its last file.
-func (r *Review) completeImported(p *platform, before *history, g *marks.Grade) error {
+func (h *history) completeImported(p *platform, g *marks.Grade, f Facts) {
+	at := f.At.Add(-time.Microsecond) // the rows keep their order, and precede today's
 	add := func(grade, of float64, comment string) {
-		row := sentRow{Grade: grade, Of: of, At: time.Now()}
+		at = at.Add(time.Nanosecond)
+		row := sentRow{Grade: grade, Of: of, At: at}
 		if p == InMoodle {
 			row.Comment = record.CommentDigests(comment)
 		}
-		before.add(row)
+		h.add(row)
 	}
-	for _, row := range r.Roster.InMoodle() {
-		wasSeen := row.Moodle == before.Student.Moodle && strings.TrimSpace(row.Grade+" "+row.GradedAt) == before.Seen
+	for _, row := range f.Now.Roster.InMoodle() {
+		wasSeen := row.Moodle == h.Student.Moodle && strings.TrimSpace(row.Grade+" "+row.GradedAt) == h.Seen
 		if points, ok := row.Graded(); ok && wasSeen && ourBeginning.MatchString(row.Comment) {
 			add(points, 0, row.Comment)
 		}
 	}
-	before.Imported = false
-	before.Seen = ""
+	h.Imported = false
+	h.Seen = ""
 	if !record.Submitted(g) {
-		return nil
+		return
 	}
-	all := slices.DeleteFunc(slices.Clone(r.overrides), func(o record.Override) bool { return !o.Everybody && o.ID != g.ID })
-	stored, err := json.Marshal(g)
-	if err != nil {
-		return err
-	}
-	versions := [][]byte{stored}
-	if uncorrected, err := os.ReadFile(filepath.Join(r.Out, record.BeforeFolder, g.Slug, record.GradeFile)); err == nil {
-		versions = append(versions, uncorrected)
-	}
-	for _, text := range versions {
-		then := new(marks.Grade)
-		if err := json.Unmarshal(text, then); err != nil {
-			return err
-		}
-		for n := range len(all) + 1 {
+	all := slices.DeleteFunc(slices.Clone(f.Overrides), func(o record.Override) bool { return !o.Everybody && o.ID != g.ID })
+	for _, then := range []*marks.Grade{g.Clone(), f.Uncorrected[g.Slug].Clone()} {
+		for n := 0; n <= len(all) && then != nil; n++ {
 			record.ApplyOverrides(then, all[:n])
-			shown, err := r.Policy().ForStudent(then)
-			if err != nil {
-				return err
-			}
-			grade, of := p.points(r, then)
-			if last := before.Rows[0]; last.Of > 0 && of > 0 { // its file may have had another maximum
+			grade, of := p.points(&f.Now.Record.Gradebook, then)
+			if last := h.Rows[0]; last.Of > 0 && of > 0 { // its file may have had another maximum
 				grade = rounded(grade * last.Of / of)
 				of = last.Of
 			}
-			add(grade, of, r.Feedback.Comment(shown))
+			add(grade, of, f.Comment(then))
 		}
 	}
-	return nil
 }

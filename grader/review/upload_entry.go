@@ -58,7 +58,7 @@ func (e gradebookEntry) hasCommentByHand(before history, today result) bool {
 
 // foreign returns byHand or cleared if somebody has changed the grade on the platform, and otherwise noCause. A grade
 // that equals today's loses nothing when it is replaced.
-func (e gradebookEntry) foreign(before history, today result) cause {
+func (e gradebookEntry) foreign(before history, today result) Cause {
 	commentByHand := e.hasCommentByHand(before, today)
 	isShown := func(row sentRow) bool {
 		// Moodle converts the grades if the staff change the maximum.
@@ -86,7 +86,7 @@ func (e gradebookEntry) foreign(before history, today result) cause {
 
 // unreplaceable is like foreign, but returns noCause if the staff have agreed to replace the entry, or if its grade is
 // a word of a scale.
-func (e gradebookEntry) unreplaceable(before history, today result) cause {
+func (e gradebookEntry) unreplaceable(before history, today result) Cause {
 	if e.usesScale || before.Replace == e.key() {
 		return noCause
 	}

@@ -6,6 +6,7 @@ import (
 	"maps"
 	"path/filepath"
 	"slices"
+	"strings"
 	"time"
 
 	"distlabs/grader/internal/disk"
@@ -45,19 +46,32 @@ type history struct {
 	// same when further commands repeat the row. Old histories lack it.
 	UnseenSince time.Time `json:"unseen_since,omitzero"`
 
-	// The decisions of Review.Replace count as long as the platform shows the same entry, submission or attempt.
+	// The decisions of [Replace] count as long as the platform shows the same entry, submission or attempt.
 	Replace  string `json:"replace,omitempty"`  // the key of an entry that may be replaced
 	Without  string `json:"without,omitempty"`  // the key of a submission that the result does not need
 	Accepted string `json:"accepted,omitempty"` // the key of an attempt for which the graded files count
 
-	// Confirmed is the key of a hold that the staff have lifted with Review.Replace.
-	Confirmed string `json:"confirmed,omitempty"`
+	// Confirmed is the key of a hold that the staff have lifted with [Replace].
+	Confirmed confirmation `json:"confirmed,omitempty"`
 
 	// ZeroIsByHand is true if a 0 in Canvas is known not to come from its missing-submission policy.
 	ZeroIsByHand bool `json:"zero_is_by_hand,omitempty"`
 
 	Imported bool   `json:"imported,omitempty"` // from an earlier version, and not completed yet
 	Seen     string `json:"seen,omitempty"`     // Seen is such a history's last grade and time that were not by hand.
+}
+
+// A confirmation identifies questions about some files: it begins with the [result.filesKey], and has a key for each
+// question. It is never modified, and the file stores it as one string.
+type confirmation []string
+
+func (c confirmation) has(key string) bool { return slices.Contains(c, key) }
+
+func (c confirmation) MarshalText() ([]byte, error) { return []byte(strings.Join(c, ", ")), nil }
+
+func (c *confirmation) UnmarshalText(text []byte) error {
+	*c = strings.Split(string(text), ", ")
+	return nil
 }
 
 // A sentRow is a grade with its comment in a file for a platform.
@@ -101,6 +115,29 @@ func ReadUploads(out string) (*Uploads, error) {
 	}
 	u.all.Schema = uploadsSchema
 	return u, err
+}
+
+// clone returns a copy that can be changed independently. If u is nil, the copy is empty.
+func (u *Uploads) clone() *Uploads {
+	clone := *cmp.Or(u, &Uploads{uploadsJSON{Schema: uploadsSchema}})
+	histories := make(map[string]*history)
+	for key, h := range clone.all.Histories {
+		histories[key] = new(*h)
+		histories[key].Rows = slices.Clone(h.Rows)
+	}
+	clone.all.Histories = histories
+	return &clone
+}
+
+// follow adapts the history to the students of today's record. was may be nil.
+func (u *Uploads) follow(was, now *record.Record) {
+	if was != nil && was.Gradebook.Latest().Equal(u.all.Latest) && now.Gradebook.Worksheet != nil {
+		u.all.Latest = now.Gradebook.Latest() // it is not older, even if the student with that time has left
+	}
+	for _, rec := range []*record.Record{cmp.Or(was, now), now} {
+		u.importKeys(InMoodle, rec)
+		u.importKeys(InCanvas, rec)
+	}
 }
 
 // Write writes the upload history into the folder of a report.
@@ -183,7 +220,9 @@ func (u *Uploads) AddTo(out string) error {
 		to.Replace = cmp.Or(to.Replace, h.Replace)
 		to.Without = cmp.Or(to.Without, h.Without)
 		to.Accepted = cmp.Or(to.Accepted, h.Accepted)
-		to.Confirmed = cmp.Or(to.Confirmed, h.Confirmed)
+		if to.Confirmed == nil {
+			to.Confirmed = h.Confirmed
+		}
 		to.ZeroIsByHand = to.ZeroIsByHand || h.ZeroIsByHand
 	}
 	return all.Write(out)

@@ -45,21 +45,20 @@ func newMoodleClass(t *testing.T, most float64) *moodleClass {
 
 // write writes the report again, as each command does, and returns the line about students who are left out.
 func (c *moodleClass) write() string {
-	r := report.New(report.Report{Review: review.Review{Out: c.out, Lab: importedLab(), Roster: readRoster(c.T, c.sheet)}})
+	r := &folder{Report: report.Report{Out: c.out, Lab: importedLab()}, roster: readRoster(c.T, c.sheet)}
 	var grades []*marks.Grade
 	for number, points := range c.points {
 		name := c.moodle.Students[number].Name
 		rejection := &marks.Rejection{Cause: marks.CauseIngest, Text: "no file"}
 		g := marks.Score(r.Lab, marks.Submitted{Student: name}, marks.Plan{Runs: 1}, nil, nil, rejection)
-		g.Points = points
 		g.Parts[0].Tests[0].Points = points
 		g.People = []people.Person{{Name: name}}
 		grades = append(grades, g)
 	}
-	require.NoError(c, r.Write(grades))
+	r.write(c.T, grades)
 	require.NoError(c, os.Remove(filepath.Join(c.out, record.File))) // only the upload history must decide
 	reporttest.MoodleTakes(c.T, readFile(c.T, c.out, "moodle.csv"))
-	return strings.Join(r.OmissionLines(), "\n")
+	return strings.Join(r.Outcome.OmissionLines(), "\n")
 }
 
 func (c *moodleClass) upload() {

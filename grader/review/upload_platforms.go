@@ -16,7 +16,7 @@ import (
 // A platform is a gradebook to which the staff upload a file.
 type platform struct {
 	name, File string
-	points     func(r *Review, g *marks.Grade) (grade, of float64) // of is 0 if the platform does not convert grades
+	points     func(book *record.Gradebook, g *marks.Grade) (grade, of float64) // of is 0 if the platform does not convert grades
 }
 
 // The platforms.
@@ -34,32 +34,33 @@ func (p *platform) key(key string, student people.Person) string {
 	return p.name + " " + key
 }
 
-// platforms returns the platforms for which the report writes grades. Canvas can find students by any identifier, so it
+// platformsOf returns the platforms for which a report writes grades. Canvas can find students by any identifier, so it
 // is the default.
-func (r *Review) platforms() (used []*platform) {
-	if r.Uses(InMoodle) {
+func platformsOf(class *record.Record) (used []*platform) {
+	if InMoodle.isUsedBy(class) {
 		used = append(used, InMoodle)
 	}
-	if used == nil || r.Uses(InCanvas) {
+	if used == nil || InCanvas.isUsedBy(class) {
 		used = append(used, InCanvas)
 	}
 	return used
 }
 
+func (p *platform) isUsedBy(class *record.Record) bool {
+	return p == InMoodle && class.Gradebook.Worksheet != nil ||
+		slices.ContainsFunc(class.Students, func(s *record.Student) bool { return p.knows(s.Person) })
+}
+
 // Uses reports whether the roster or the export shows that the class uses a platform.
-func (r *Review) Uses(p *platform) bool {
+func (a *Assessment) Uses(p *platform) bool { return p.isUsedBy(a.Record) }
+
+// knows reports whether a student has one of the platform's identifiers.
+func (p *platform) knows(student people.Person) bool {
 	if p == InMoodle {
-		return r.Gradebook().Worksheet != nil || slices.ContainsFunc(r.Results, isFromMoodle)
+		return cmp.Or(student.Moodle, student.MoodleFolder, student.MoodleGroup) != ""
 	}
-	return slices.ContainsFunc(r.Results, isFromCanvas)
+	return student.Canvas != ""
 }
-
-func isFromMoodle(g *marks.Grade) bool {
-	p := record.PersonOf(g)
-	return cmp.Or(p.Moodle, p.MoodleFolder, p.MoodleGroup) != ""
-}
-
-func isFromCanvas(g *marks.Grade) bool { return record.PersonOf(g).Canvas != "" }
 
 // An onPlatform holds a student's state on one platform.
 type onPlatform struct {
@@ -71,36 +72,32 @@ type onPlatform struct {
 	now        gradebookEntry // what the platform shows
 	before     history        // what earlier uploads contained
 	today      result         // what this upload would contain
-	unlisted   cause          // why the file cannot have a row for the student, or noCause
+	unlisted   Cause          // why the file cannot have a row for the student, or noCause
+	askedAt    time.Time      // see Facts.At
 }
 
 // An uploadRow is a student in the file for a platform, or one who is left out.
 type uploadRow struct {
 	onPlatform
-	question // why the student is left out; see decide
+	question // why the student is left out; see whyLeftOut
 }
 
-// rowsFor decides about the row of each student, in the order of r.Results.
-func (r *Review) rowsFor(p *platform) (rows []uploadRow) {
-	entries := r.entries(p)
-	for i, f := range r.finalities() {
-		state := f.home
-		if state.platform != p {
-			state = r.stateOn(p, i, entries[i])
-		}
-		rows = append(rows, uploadRow{state, decide(state, f.questions)})
+// rowsFor returns each student's row.
+func (a *Assessment) rowsFor(p *platform) (rows []uploadRow) {
+	for _, s := range a.Students {
+		rows = append(rows, s.rows[p])
 	}
 	return rows
 }
 
 // rowsWith returns the rows with a cause. The file for the platform contains the rows with noCause.
-func (r *Review) rowsWith(p *platform, c cause) []uploadRow {
-	return slices.DeleteFunc(r.rowsFor(p), func(u uploadRow) bool { return u.cause != c })
+func (a *Assessment) rowsWith(p *platform, c Cause) []uploadRow {
+	return slices.DeleteFunc(a.rowsFor(p), func(u uploadRow) bool { return u.cause != c })
 }
 
 // entries returns what the gradebook shows about each student on a platform.
-func (r *Review) entries(p *platform) []gradebookEntry {
-	book := r.Gradebook()
+func (a *Assessment) entries(p *platform) []gradebookEntry {
+	book := a.Gradebook()
 	showsGrades := book.ShowsGrades() && (p == InMoodle) == (book.Worksheet != nil)
 	common := gradebookEntry{
 		savedAt:          book.FirstSavedAt,
@@ -109,15 +106,15 @@ func (r *Review) entries(p *platform) []gradebookEntry {
 		isCurrent:        showsGrades,
 	}
 	if showsGrades && p == InMoodle {
-		common.isCurrent = !book.Latest().Before(r.Uploads.all.Latest)
+		common.isCurrent = !book.Latest().Before(a.uploads.all.Latest)
 		common.showsComments = book.Worksheet.Feedback != ""
 		common.usesScale = book.Worksheet.Scale
 	}
 	for _, shown := range book.Entries {
 		common.decimals = max(common.decimals, decimalsOf(shown.Grade)) // a spreadsheet removes zeros at the end
 	}
-	entries := make([]gradebookEntry, len(r.Results))
-	for i, s := range r.Current.Students {
+	entries := make([]gradebookEntry, len(a.Students))
+	for i, s := range a.Record.Students {
 		shown, found := book.Entry(s.Person)
 		if !found {
 			entries[i].isMissing = showsGrades && cmp.Or(s.Person.Moodle, s.Person.Canvas) != ""
@@ -159,76 +156,84 @@ func decimalsOf(grade string) int {
 	return len(fraction)
 }
 
-// stateOn returns the state of student i, given the student's entry in the platform's gradebook.
-func (r *Review) stateOn(p *platform, i int, shown gradebookEntry) onPlatform {
-	student, g := r.Current.Students[i], r.Results[i]
+// stateOn returns a student's state, given the student's entry in the platform's gradebook.
+func (a *Assessment) stateOn(p *platform, student *Student, shown gradebookEntry) onPlatform {
+	recorded, g := student.Recorded, student.Result
 	s := onPlatform{
 		platform:   p,
 		grade:      g,
-		student:    student.Identity(),
-		studentKey: student.Key,
-		historyKey: p.key(student.Key, student.Person),
+		student:    recorded.Identity(),
+		studentKey: recorded.Key,
+		historyKey: p.key(recorded.Key, recorded.Person),
 		now:        shown,
-		today:      result{graded: record.Submitted(g), isOverridden: g.OverriddenTests() > 0, basis: r.Current.BasisOf(g)},
-		unlisted:   r.obstacleIn(p, g),
+		today:      student.today,
+		unlisted:   p.obstacleFor(recorded.Person, a.Gradebook()),
+		askedAt:    a.facts.At,
 	}
-	if known := r.Uploads.all.Histories[s.historyKey]; known != nil {
+	if known := a.uploads.all.Histories[s.historyKey]; known != nil {
 		s.before = *known
 	}
 	s.now.remember(s.before)
-	s.today.grade, s.today.maxGrade = p.points(r, g)
-	if p == InMoodle && r.Gradebook().Sheet().Feedback != "" {
-		s.today.comment = r.commentFor(g)
+	s.today.grade, s.today.maxGrade = p.points(a.Gradebook(), g)
+	if p != InMoodle {
+		s.today.comment = ""
 	}
 	s.today.keepsComment = s.before.Replace != s.now.key() && s.now.hasCommentByHand(s.before, s.today)
-	if s.today.graded {
-		s.today.submission = r.Current.Submissions[student.Submission]
-		if student.Alike != nil && s.today.comment != "" {
-			s.unlisted = unclear // the comment may belong to another submission
-		}
+	if s.today.graded && recorded.Alike != nil && s.today.comment != "" {
+		s.unlisted = unclear // the comment may belong to another submission
 	}
 	return s
 }
 
-// recordUploads adds today's rows to the uploads of the report, with what the roster shows, and stores them.
-func (r *Review) recordUploads() error {
-	r.Uploads.all.Earlier = r.Uploads.lastWritten()
-	r.lowered = make(map[string]float64)
-	for _, p := range r.platforms() {
-		if err := r.observe(p); err != nil {
-			return err
-		}
-		for _, u := range r.rowsFor(p) {
+// obstacleFor returns why the platform's file cannot have a row for a student, or noCause.
+func (p *platform) obstacleFor(student people.Person, book *record.Gradebook) Cause {
+	switch {
+	case p == InMoodle && student.Moodle == "":
+		return unidentified
+	case p == InCanvas && book.CanvasLacks(student):
+		return notInCanvas
+	case p == InCanvas && book.Choices != nil:
+		return unknownColumn
+	}
+	return noCause
+}
+
+// recordUploads adds today's rows to the upload history, with what the roster shows.
+func (o *Outcome) recordUploads() {
+	o.uploads.all.Earlier = o.uploads.lastWritten()
+	o.lowered = make(map[string]float64)
+	for _, p := range platformsOf(o.Record) {
+		o.observe(p)
+		o.askQuestions()
+		for _, u := range o.rowsFor(p) {
 			if u.cause.isListed() {
 				continue
 			}
 			row := u.today.row()
 			if u.cause == noCause {
-				row.At = time.Now()
+				row.At = o.facts.At
 				if was := u.before.lastRow(); was.Grade > row.Grade {
-					r.lowered[u.studentKey] = was.Grade
+					o.lowered[u.studentKey] = was.Grade
 				}
 			}
-			h := r.Uploads.of(u.historyKey, u.student)
+			h := o.uploads.of(u.historyKey, u.student)
 			h.UnseenSince = calendar.Or(h.firstWrittenAfter(u.now.downloadedAt), row.At)
 			h.add(row)
 			h.Basis = &u.today.basis
 		}
+		o.askQuestions()
 	}
-	return r.Uploads.Write(r.Out)
 }
 
 // observe updates the histories of the students from the roster and from today's results.
-func (r *Review) observe(p *platform) error {
-	for _, u := range r.rowsFor(p) {
+func (o *Outcome) observe(p *platform) {
+	for _, u := range o.rowsFor(p) {
 		if p == InMoodle && u.student.Moodle == "" {
 			continue
 		}
-		before := r.Uploads.of(u.historyKey, u.student)
+		before := o.uploads.of(u.historyKey, u.student)
 		if before.Imported {
-			if err := r.completeImported(p, before, u.grade); err != nil {
-				return err
-			}
+			before.completeImported(p, u.grade, o.facts)
 		}
 		if u.today.graded && u.today.submission.Listing.MissingClone == "" {
 			before.Graded = true
@@ -244,10 +249,9 @@ func (r *Review) observe(p *platform) error {
 			}
 		}
 	}
-	if latest := r.Gradebook().Latest(); latest.After(r.Uploads.all.Latest) {
-		r.Uploads.all.Latest = latest
+	if latest := o.Gradebook().Latest(); latest.After(o.uploads.all.Latest) {
+		o.uploads.all.Latest = latest
 	}
-	return nil
 }
 
 // observe updates a history from the newest roster.

@@ -20,8 +20,8 @@ type Row struct {
 }
 
 // Rows returns the students that the file for a platform includes.
-func (r *Review) Rows(p *platform) (rows []Row) {
-	for _, u := range r.rowsWith(p, noCause) {
+func (o *Outcome) Rows(p *platform) (rows []Row) {
+	for _, u := range o.rowsWith(p, noCause) {
 		row := Row{u.grade, u.student, u.today.grade, u.today.maxGrade, u.today.comment}
 		if u.today.keepsComment && u.now.Text != "" {
 			row.Comment = strings.ReplaceAll(u.now.Text, `\`, "&#92;") // see InWorksheet
@@ -32,10 +32,10 @@ func (r *Review) Rows(p *platform) (rows []Row) {
 }
 
 // moodlePoints returns the points of a result in the scale of the assignment in Moodle, and the assignment's maximum.
-func moodlePoints(r *Review, g *marks.Grade) (points, of float64) {
+func moodlePoints(book *record.Gradebook, g *marks.Grade) (points, of float64) {
 	most := maximum(g)
 	points = float64(min(g.Points, most))
-	of = cmp.Or(r.Gradebook().Sheet().Max, float64(most))
+	of = cmp.Or(book.Sheet().Max, float64(most))
 	if of != float64(most) {
 		points *= of / float64(most)
 	}
@@ -44,9 +44,9 @@ func moodlePoints(r *Review, g *marks.Grade) (points, of float64) {
 
 // canvasPoints returns the points of a result in the scale of the assignment in Canvas. Canvas does not convert grades
 // if the staff change the points of the assignment, so of is 0.
-func canvasPoints(r *Review, g *marks.Grade) (points, of float64) {
+func canvasPoints(book *record.Gradebook, g *marks.Grade) (points, of float64) {
 	points = float64(g.Points)
-	if possible, most := r.Gradebook().Points, maximum(g); possible > 0 && most > 0 {
+	if possible, most := book.Points, maximum(g); possible > 0 && most > 0 {
 		points *= possible / float64(most)
 	}
 	return rounded(points), 0
@@ -67,21 +67,15 @@ func rounded(x float64) float64 { return math.Round(100*x) / 100 }
 // nothingSubmitted is the comment for a student without a submission.
 const nothingSubmitted = "Nothing was submitted."
 
-// commentFor returns the comment for a student.
-func (r *Review) commentFor(g *marks.Grade) string {
-	if !record.Submitted(g) {
-		sentences := []string{nothingSubmitted}
-		g.EachTest(func(t marks.TestScore) {
-			if t.Overridden != nil {
-				sentences = append(sentences, t.Test+", "+strings.TrimRight(t.Overridden.Says(t.Points, t.Max), ".")+".")
-			}
-		})
-		return InWorksheet.Replace(strings.Join(sentences, " "))
-	}
-	if shown := r.Disclosed[g.Slug]; shown != nil {
-		return r.Feedback.Comment(shown)
-	}
-	return ""
+// commentForAbsent returns the comment for a student without a submission.
+func commentForAbsent(g *marks.Grade) string {
+	sentences := []string{nothingSubmitted}
+	g.EachTest(func(t marks.TestScore) {
+		if t.Overridden != nil {
+			sentences = append(sentences, t.Test+", "+strings.TrimRight(t.Overridden.Says(t.Points, t.Max), ".")+".")
+		}
+	})
+	return InWorksheet.Replace(strings.Join(sentences, " "))
 }
 
 // InWorksheet writes a text as HTML without quotation marks and backslashes. Moodle reads CSV with PHP's escape

@@ -13,29 +13,30 @@ import (
 
 // withoutFeedback returns lines that name everyone whose report is missing from the feedback files, and say how to
 // send it.
-func (r *Review) withoutFeedback() []string {
+func (b *Briefing) withoutFeedback() []string {
+	o := b.Outcome
 	hasRoute := func(g *marks.Grade) bool { return g.Commit != "" || g.Choice != nil || len(g.Uploads) > 0 }
-	if r.Withheld() != nil || !r.Uses(InMoodle) && !slices.ContainsFunc(r.Graded, hasRoute) {
+	if o.Withheld() != nil || !o.Uses(InMoodle) && !slices.ContainsFunc(o.Graded, hasRoute) {
 		return nil // there are no such files
 	}
-	if who := r.StillOpen(); who != "" {
+	if who := o.StillOpen(); who != "" {
 		return []string{fmt.Sprintf("There are no feedback files yet, because they show the graded seeds and %s. Grade "+
-			"again after that. To send a report sooner, take it from %s.", who, filepath.Join(r.Out, "students"))}
+			"again after that. To send a report sooner, take it from %s.", who, filepath.Join(o.adviser.Out, "students"))}
 	}
-	open, covered := r.questionsBySlug(), r.Feedback.Covered()
+	open, covered := o.bySlug, b.feedback.Covered
 	var waiting, gradedByHand, unreachable []string
-	for _, f := range r.finalities() {
-		switch g := f.home.grade; {
+	for _, s := range o.Students {
+		switch g := s.Result; {
 		case !record.Submitted(g), covered[g.Slug]:
 		case !open[g.Slug].isHeld():
 			unreachable = append(unreachable, g.Student)
-		case f.isGradedByHand():
+		case s.isGradedByHand():
 			gradedByHand = append(gradedByHand, g.Student)
 		default:
 			waiting = append(waiting, g.Student)
 		}
 	}
-	if len(waiting) > 0 && (r.missedDeadline != nil || slices.ContainsFunc(r.Graded, awaitsClassFetch)) {
+	if len(waiting) > 0 && (o.missedDeadline != nil || slices.ContainsFunc(o.Graded, awaitsClassFetch)) {
 		waiting = []string{format.ShortList(waiting)} // this may be the whole class
 	}
 	line := func(names []string, why string) []string {
@@ -44,7 +45,7 @@ func (r *Review) withoutFeedback() []string {
 		}
 		return []string{fmt.Sprintf("There is no feedback for %s, because %s.", format.Plain(strings.Join(names, "; ")), why)}
 	}
-	send := "Send them their reports from " + filepath.Join(r.Out, "students") + " yourself"
+	send := "Send them their reports from " + filepath.Join(o.adviser.Out, "students") + " yourself"
 	return slices.Concat(
 		line(waiting, "it is sent only for final grades. Once you have settled theirs, upload or push the feedback again"),
 		line(gradedByHand, "entering a grade by hand on the platform doesn't lift the grader's hold. "+send+
@@ -55,11 +56,11 @@ func (r *Review) withoutFeedback() []string {
 
 // StillOpen says who could still submit at the time of the grading, or returns "" if nobody could. The feedback has to
 // wait until then, because it shows the graded seeds, which are the same for everybody.
-func (r *Review) StillOpen() string {
-	isRehearsal := len(r.Graded) == 1 && r.ReferenceDigest != "" &&
-		r.Current.Submissions[record.Key(r.Graded[0])].Files == r.ReferenceDigest
-	if r.When.IsZero() || isRehearsal {
+func (o *Outcome) StillOpen() string {
+	isRehearsal := len(o.Graded) == 1 && o.facts.ReferenceDigest != "" &&
+		o.Record.Submissions[record.Key(o.Graded[0])].Files == o.facts.ReferenceDigest
+	if o.facts.GradedAt.IsZero() || isRehearsal {
 		return ""
 	}
-	return r.Current.Closings(r.Lab.Late).OpenAt(r.When)
+	return o.Record.Closings(o.Lab.Late).OpenAt(o.facts.GradedAt)
 }

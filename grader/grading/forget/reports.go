@@ -310,24 +310,28 @@ func (r *storedReport) rewrite(course *runner.Course, f *eraser) error {
 	if err != nil {
 		return err
 	}
-	pages.Record.Doubts.Extensions = slices.DeleteFunc(pages.Record.Doubts.Extensions, func(e record.Extension) bool {
+	past, err := grading.ReadPast(course, r.dir)
+	if err != nil {
+		return err
+	}
+	past.Was.Doubts.Extensions = slices.DeleteFunc(past.Was.Doubts.Extensions, func(e record.Extension) bool {
 		return strings.EqualFold(e.Student, r.student) || f.person.Is(people.Person{Name: e.Student})
 	})
-	f.removeFromDoubts(pages.Record)
+	f.removeFromDoubts(past.Was)
 	forgotten := []people.Person{f.person}
 	submission := ""
 	for _, g := range r.results {
 		submission = record.Key(g)
 		forgotten = slices.Concat(forgotten, g.People, g.Roster, []people.Person{{Name: g.Student}})
 	}
-	for _, p := range append(pages.Record.Find(r.student), f.person) {
-		forgotten = append(forgotten, pages.Record.Forget(p, submission)...)
+	for _, p := range append(past.Was.Find(r.student), f.person) {
+		forgotten = append(forgotten, past.Was.Forget(p, submission)...)
 	}
 	for _, g := range r.discarded {
-		delete(pages.Record.Submissions, record.Key(g))
+		delete(past.Was.Submissions, record.Key(g))
 	}
 	for _, p := range forgotten {
-		pages.Uploads.Forget(p)
+		past.Uploads.Forget(p)
 	}
 	return journal.Run(r.dir, grading.CanRebuild, func(change *journal.Change) error {
 		change.Delete(grading.DiffFile)
@@ -339,10 +343,11 @@ func (r *storedReport) rewrite(course *runner.Course, f *eraser) error {
 		if err := change.MoveAside(grading.StateFile); err != nil {
 			return err
 		}
-		if err := errors.Join(r.state.Write(), r.removeDecisions(change, pages.Record, f.person)); err != nil {
+		if err := errors.Join(r.state.Write(), r.removeDecisions(change, past.Was, f.person)); err != nil {
 			return err
 		}
-		return pages.WriteWithin(change, grades)
+		_, err := r.state.Rewrite(change, course, pages, past, grades)
+		return err
 	})
 }
 

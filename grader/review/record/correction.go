@@ -1,6 +1,7 @@
 package record
 
 import (
+	"cmp"
 	"fmt"
 	"path/filepath"
 	"strings"
@@ -84,9 +85,17 @@ const BeforeFolder = "_before"
 
 // OwnSubmission returns the path of the student's own submission, even if corrected files were graded.
 func OwnSubmission(out string, g *marks.Grade) string {
-	own := new(marks.Grade)
-	if g.Corrected == nil || readGrade(out, filepath.Join(out, BeforeFolder, g.Slug, GradeFile), own) != nil {
+	if g.Corrected == nil {
 		return g.HandIn
 	}
-	return own.HandIn
+	return cmp.Or(ReadUncorrected(out, g), g).HandIn
+}
+
+// ReadUncorrected returns the result of a student's own files from [BeforeFolder], or nil if it can't be read.
+func ReadUncorrected(out string, g *marks.Grade) *marks.Grade {
+	own := new(marks.Grade)
+	if readGrade(out, filepath.Join(out, BeforeFolder, g.Slug, GradeFile), own) != nil {
+		return nil
+	}
+	return own
 }

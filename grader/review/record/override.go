@@ -174,6 +174,18 @@ func ApplyOverrides(g *marks.Grade, all []Override) {
 	}
 }
 
+// applyToCandidates applies a student's overrides to every commit that was graded.
+func applyToCandidates(g *marks.Grade, all []Override) {
+	if g.Choice == nil {
+		return
+	}
+	for _, c := range slices.Concat(g.Choice.Candidates, g.Choice.Others) {
+		if c.Scores != nil {
+			ApplyOverrides(c.Scores, all)
+		}
+	}
+}
+
 // applyToTests replaces the overrides in one result, and adds it up again. The individual overrides
 // in all must be for the result's student.
 func applyToTests(g *marks.Grade, all []Override) {

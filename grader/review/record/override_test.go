@@ -76,19 +76,6 @@ func TestDecide(t *testing.T) {
 	}
 }
 
-// The pages of students have the same points as those of the staff, except for tests that are held back.
-func TestStudentsSeeThePointsOfTheStaff(t *testing.T) {
-	lab := markstest.Toy()
-	g := undecidedGrade(lab)
-	for _, early := range []bool{true, false} {
-		shown, err := (&Disclosure{Lab: lab, Early: early}).ForStudent(g)
-		require.NoError(t, err)
-		requireSums(t, shown, "on the student's page")
-		require.Equal(t, []int{g.Points, g.Withheld}, []int{shown.Points, shown.Withheld},
-			"points and withheld points on the student's page, before the deadline: %t", early)
-	}
-}
-
 func TestIndexFindsTheSameOverrides(t *testing.T) {
 	eve := people.Person{Name: "Eve", Login: "eve"}
 	all := []Override{

@@ -21,6 +21,17 @@ const GradeFile = "card.json"
 // gradings.
 const MembersFile = "staff/members.json"
 
+// ReferenceFile stores the result of the reference solution in the grading of a class.
+const ReferenceFile = "reference.json"
+
+// ReadReference reads [ReferenceFile]. It returns nil if there is none.
+func ReadReference(out string) (g *marks.Grade, err error) {
+	if err = disk.ReadJSON(filepath.Join(out, ReferenceFile), &g); disk.Missing(err) {
+		err = nil
+	}
+	return g, err
+}
+
 // A StoredGrade is the contents of [GradeFile].
 type StoredGrade struct {
 	*marks.Grade
