@@ -5,9 +5,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"os"
 	"path/filepath"
+	"slices"
 	"syscall"
 	"time"
 
@@ -40,7 +40,7 @@ func (*regradeCommand) Help() string {
 	return "Regrades the submissions in a report and prints the differences. " +
 		"If you edited a test, all of the lab's tests run again, which takes as long as the first grading. " +
 		"Overrides and corrections are kept. Final grades that fall are held until you accept them, " +
-		"unless your own settings caused that."
+		"unless your own settings caused that. To discard the new report, delete its folder."
 }
 
 // databaseOf returns the database for a report: the one named with -db, the report's own, or GRADER_DB, in this order.
@@ -81,10 +81,8 @@ func (r *regradeCommand) Run(ctx context.Context, program *Program, course *runn
 	if again.Commits, err = gradedCommits(r.Old); err != nil {
 		return err
 	}
-	for _, list := range grading.ListCopies(r.Old) {
-		if info, err := os.Stat(list); err == nil && info.Size() == 0 {
-			return &disk.DamageError{Path: list, Cause: io.ErrUnexpectedEOF}
-		}
+	if err := grading.CheckCopies(r.Old); err != nil {
+		return err
 	}
 	isNew := !disk.Exists(r.New)
 	if err := disk.MkdirSynced(r.New); err != nil {
@@ -147,6 +145,7 @@ func (r *regradeCommand) link(ctx context.Context, old *grading.State) error {
 		return err
 	}
 	defer unlock()
+	old.EarlierRegrades = slices.DeleteFunc(old.RegradedCopies(), func(dir string) bool { return disk.Same(dir, r.New) })
 	if old.RegradedTo, err = filepath.Abs(r.New); err != nil {
 		return err
 	}

@@ -131,7 +131,10 @@ func checkClosed(course *runner.Course, dir string, isOnBranch bool, now time.Ti
 		if err != nil {
 			return err
 		}
-		closings := rec.Closings(lab.Late)
+		closings, err := state.Closings(rec, lab.Late)
+		if err != nil {
+			return fmt.Errorf("%s an extension may still be running: %w", refusal, err)
+		}
 		if who := closings.OpenAt(now); who != "" {
 			return fmt.Errorf("%s %s shows that %s", refusal, out, who)
 		}

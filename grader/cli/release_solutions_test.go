@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"distlabs/grader/intake/deadline"
+	"distlabs/grader/intake/intaketest"
 	"distlabs/grader/marks/markstest"
 	"distlabs/grader/marks/settings"
 	"distlabs/grader/release"
@@ -43,6 +44,15 @@ func TestSolutionsWaitForTheClosingTime(t *testing.T) {
 	require.NoError(t, check(due+closes, false, 22))
 	require.ErrorContains(t, check("", false, 13), "extension for ben")
 	require.NoError(t, check("", false, 15))
+
+	// An extension counts as soon as it is in the report's file.
+	state := stateOf(out, markstest.Toy())
+	state.Extensions = "more.csv"
+	require.NoError(t, state.Write())
+	for rows, want := range map[string]string{"ada,2 weeks": "extension for ada", "zoe,2030-03-24": "for zoe", "ada,soon": "line 2"} {
+		intaketest.Write(t, ".", map[string]string{"out/toy/_lists/extensions.csv": "", "more.csv": "student,deadline\n" + rows})
+		require.ErrorContains(t, check(due+closes, false, 30), want)
+	}
 }
 
 // Starter code may be released, but a solution may not, even in a part whose tests are still to come.

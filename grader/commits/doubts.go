@@ -8,7 +8,7 @@ import (
 
 // doubtsAboutClone returns the doubts that arise if the clone is out of date or can't be read.
 func (t timeline) doubtsAboutClone() (doubts []Doubt) {
-	if t.Unreadable != "" && (t.Rule.FollowsDeadline() || t.IsPersonal) {
+	if t.Unreadable != "" && (t.Rule.NeedsPushTimes() || t.IsPersonal) {
 		doubts = append(doubts, Doubt{Kind: Unsearched, Commit: t.Graded.Commit, Detail: t.Unreadable})
 	}
 	if t.Rule == Forced {

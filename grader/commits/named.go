@@ -19,11 +19,30 @@ func (t timeline) forOneCommit() Decision {
 	if t.IsPersonal && t.Unreadable == "" {
 		d.Doubts = append(d.Doubts, t.newerWork(d.Options[0])...)
 	}
-	if t.Rule == Newest {
+	if t.Rule == Better && t.Unreadable == "" {
+		d.OnTime = t.earlierOnTimeWork()
+	}
+	if t.Rule.TakesNewest() {
 		d.Unmerged = t.unmergedBranches()
 		d.Doubts = append(d.Doubts, t.misplacedWork(d.Options[0], d.Unmerged)...)
 	}
 	return d
+}
+
+// earlierOnTimeWork returns the on-time commits whose work has changed since. They can only raise a grade, and late work
+// counts anyway, so their push times need no second possibilities.
+func (t timeline) earlierOnTimeWork() []Option {
+	head := t.nodes[t.Head]
+	if head == nil {
+		return nil
+	}
+	var picks []pick
+	for _, n := range t.commitsAtEndOf(0) {
+		if n != nil && n.Version != NoWork && n.Version != head.Version {
+			picks = append(picks, pick{n, 0})
+		}
+	}
+	return t.options(picks)
 }
 
 // misplacedWork returns a doubt for each version of the files that the student may have meant to submit instead of the
@@ -102,7 +121,7 @@ func (t timeline) doubtsAboutDate(graded Option) (doubts []Doubt) {
 			Instead: []Option{{Commit: graded.Commit, At: own.At}},
 		})
 	}
-	if erased := t.Graded.Erased; erased.ID != "" && t.Rule == Newest {
+	if erased := t.Graded.Erased; erased.ID != "" && t.Rule.TakesNewest() {
 		doubts = append(doubts, Doubt{
 			Kind:    Erased,
 			Commit:  erased,

@@ -39,6 +39,9 @@ type Decision struct {
 	Options []Option
 	Doubts  []Doubt
 
+	// OnTime lists the on-time commits that count besides Options under the rule [Better], in every possibility.
+	OnTime []Option
+
 	Ignored  Ref      // the newest work that the rule ignores; may be zero
 	Unmerged []Branch // the branches with work that the default branch never had
 }
@@ -55,7 +58,7 @@ func Decide(f Facts) (d Decision) {
 	t := newTimeline(f)
 	switch {
 	case f.Graded.Commit.ID == "":
-	case f.Rule.FollowsDeadline() && f.Unreadable == "":
+	case f.Rule.NeedsPushTimes() && f.Unreadable == "":
 		d = t.byPeriod()
 	default:
 		d = t.forOneCommit()

@@ -49,10 +49,19 @@ func (ch chooser) Choose(h intake.Source, grade func(intake.Source) *marks.Grade
 		r.Counted = slices.IndexFunc(r.Candidates, func(c marks.Candidate) bool { return c.Scores != nil })
 	}
 	g := grades[&r.Candidates[r.Counted]]
+	if last := len(r.Candidates) - 1; r.Rule == commits.Better && isMoreComplete(grades[&r.Candidates[last]], g) {
+		r.Counted, g = last, grades[&r.Candidates[last]]
+	}
 	r.keepKeys(g)
 	g.Choice = &r.Choice
 	g.Doubts = r.source.TimeRemarks // the choice holds the doubts about the history
 	return g
+}
+
+// isMoreComplete reports whether a grade, which may be nil, earns the same as another one with fewer parts left blank. It
+// then makes the better feedback, and the better basis for a correction.
+func isMoreComplete(g, other *marks.Grade) bool {
+	return g != nil && g.Points == other.Points && g.Withheld == other.Withheld && record.BlankParts(g) < record.BlankParts(other)
 }
 
 // recordChoices notes for the record which files counted.
@@ -62,7 +71,7 @@ func (c *Class) recordChoices() {
 		facts.ByDeadline = r.Rule.FollowsDeadline()
 		facts.Files = r.Candidates[r.Counted].Files
 		facts.WorkAt = r.firstWork()
-		if r.Rule == commits.Best {
+		if r.Rule == commits.Best || r.Rule == commits.Better {
 			facts.At = time.Time{} // each candidate has its own
 			facts.ChangedAt = earlier.ChangedAt
 			if earlier.Files != "" && facts.Files != earlier.Files && !r.hadCandidate(facts.Files) {
@@ -131,8 +140,12 @@ func (c *Class) aboutCandidates() (lines []string) {
 		}
 	}
 	if n > 0 {
-		lines = append(lines, fmt.Sprintf("%d %s changed after the deadline. The commit with the best score after "+
-			"the late penalty will count.", n, format.Plural(n, "submission")))
+		score := "best score"
+		if c.hasLateRule() {
+			score += " after the late penalty"
+		}
+		lines = append(lines, fmt.Sprintf("%s changed after the deadline. The commit with the %s will count.",
+			format.Counted(n, "submission"), score))
 	}
 	if c.DryRun {
 		lines = append(lines, c.ignoredWork()...)

@@ -76,7 +76,7 @@ const noFetchFor = "there was no successful fetch for "
 
 // aboutGaps returns a warning for each gap in the fetches in which commit dates decide.
 func (r *repository) aboutGaps() (warnings []fetchWarning) {
-	if !r.Rule.FollowsDeadline() {
+	if !r.Rule.NeedsPushTimes() {
 		return nil
 	}
 	gaps := commits.Gaps(*r.Evidence, r.periods(r.Evidence.ReadAt))

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"path/filepath"
 	"slices"
@@ -13,6 +14,7 @@ import (
 	"distlabs/grader/intake"
 	"distlabs/grader/internal/disk"
 	"distlabs/grader/internal/format"
+	"distlabs/grader/people"
 	"distlabs/grader/review/record"
 )
 
@@ -54,6 +56,34 @@ func ListCopies(out string) (paths []string) {
 		}
 	}
 	return paths
+}
+
+// CheckCopies returns an error if a crash has emptied the copy of a list. The extensions file may have been empty all
+// along, unless the record has times or commits that the roster doesn't explain.
+func CheckCopies(out string) error {
+	for _, path := range ListCopies(out) {
+		info, err := os.Stat(path)
+		if err == nil && info.Size() == 0 && (filepath.Base(path) != extensionsCopy || hadExtensions(out)) {
+			return &disk.DamageError{Path: path, Cause: io.ErrUnexpectedEOF}
+		}
+	}
+	return nil
+}
+
+// hadExtensions reports whether a report's record shows that its extensions file had rows.
+func hadExtensions(out string) bool {
+	rec, _ := record.Read(out) // regrade reports the error
+	if rec == nil {
+		return false
+	}
+	roster, _ := record.ReadRoster(filepath.Join(out, Lists, rosterCopy)) // there may be none
+	rosterHasTimes := slices.ContainsFunc(roster.List().Rows, func(row people.Row) bool { return row.Deadline+row.HandedIn != "" })
+	isFromFile := func(s *record.Student) bool {
+		d := cmp.Or(rec.Submissions[s.Submission].Deadline, s.Deadline)
+		return d.Commit != "" || d.Listed != "" && !rosterHasTimes
+	}
+	isInFile := func(e record.Extension) bool { return !e.IsInRoster && !e.IsNew }
+	return slices.ContainsFunc(rec.Students, isFromFile) || slices.ContainsFunc(rec.Doubts.Extensions, isInFile)
 }
 
 // withCopies returns the options with the copies in a report in the place of the lists. It replaces the roster only if

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"distlabs/grader/people"
+	"distlabs/grader/internal/disk"
 )
 
 // These parts of a report's folder matter when it is changed.
@@ -14,7 +14,7 @@ const (
 	Draft = "_draft"
 
 	// Lists holds copies of the roster and the extensions file. Reports of earlier versions lack it.
-	Lists = people.CopiesFolder
+	Lists = disk.ListCopies
 
 	// RegradeClaim exists until the regrade that writes the report has finished.
 	RegradeClaim = "_regrade.json"

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"path/filepath"
+	"slices"
 	"time"
 
 	"distlabs/grader/internal/disk"
@@ -23,8 +24,16 @@ type State struct {
 	Stopped bool      `json:"stopped,omitempty"`  // the grading was stopped before its end
 	Changed []string  `json:"changed,omitempty"`  // the slugs of the students whose pages have changed since
 
-	// RegradedTo is the absolute path of the last report that regrade has made from this one, or "".
-	RegradedTo string `json:"regraded_to,omitempty"`
+	// HidesSeeds is true if the students' pages were written without the seeds, because somebody could still submit.
+	HidesSeeds bool `json:"hides_seeds,omitempty"`
+
+	// CollectedAt is set by a regrade, to the time of the grading that read the submissions.
+	CollectedAt time.Time `json:"collected_at,omitzero"`
+
+	// RegradedTo is the absolute path of the last report that regrade has made from this one, or "". EarlierRegrades
+	// holds those of the others that still existed then.
+	RegradedTo      string   `json:"regraded_to,omitempty"`
+	EarlierRegrades []string `json:"earlier_regrades,omitempty"`
 
 	addedRoster *record.Roster // the roster that the running command has added, or nil
 }
@@ -55,6 +64,9 @@ func read(out string) (*State, error) {
 	if k.RegradedTo != "" {
 		k.RegradedTo, _ = locate.Since(k.Location.Folder, out).Follow(k.RegradedTo)
 	}
+	for i, path := range k.EarlierRegrades {
+		k.EarlierRegrades[i], _ = locate.Since(k.Location.Folder, out).Follow(path)
+	}
 	k.Location.Update(out, k.storedPaths())
 	return k, err
 }
@@ -77,5 +89,22 @@ func (c *Class) keep(r *report.Report) State {
 		When:    r.When,
 		Sandbox: r.Sandbox,
 		Stopped: r.Stopped,
+
+		HidesSeeds:  r.Policy().HidesSeeds,
+		CollectedAt: r.CollectedAt,
 	}
+}
+
+// RegradedCopies returns the folders of the reports that regrade has made from this one, and that still exist.
+func (k *State) RegradedCopies() []string {
+	return slices.DeleteFunc(append(slices.Clone(k.EarlierRegrades), k.RegradedTo), func(dir string) bool {
+		if dir == "" || disk.Same(dir, k.Out) {
+			return true
+		}
+		other, err := read(dir)
+		if err != nil {
+			return !disk.Exists(filepath.Join(dir, StateFile))
+		}
+		return other.Lab != k.Lab || !slices.Equal(other.Parts, k.Parts) // the folder has been used again
+	})
 }

@@ -124,7 +124,7 @@ func (c *Class) recordListings() {
 		} else if isDue && c.hasLostRecord(h) && !c.needsNoFetch(i) {
 			facts.Listing.IsUnfetched = true
 			facts.Listing.IsRecordLost = true
-			facts.Listing.MayBeLate = c.ruleFor(i).FollowsDeadline()
+			facts.Listing.MayBeLate = c.ruleFor(i).NeedsPushTimes()
 		}
 		c.submissions[h.ID] = facts
 	}

@@ -35,7 +35,7 @@ func TestACopyInUTF16NeedsNoMark(t *testing.T) {
 	_, err := Read(write(t, text))
 	require.Error(t, err)
 
-	path := filepath.Join(t.TempDir(), CopiesFolder, "roster.csv")
+	path := filepath.Join(t.TempDir(), disk.ListCopies, "roster.csv")
 	require.NoError(t, disk.Create(path, disk.Text([]byte(text))))
 	list, err := Read(path)
 	require.NoError(t, err)

@@ -88,12 +88,16 @@ func whyItCounts(g *marks.Grade) string {
 		return ", because the staff selected it"
 	case c.Rule == commits.OnTime && len(c.Candidates) == 1:
 		return ", because it is your last commit before the deadline"
-	case c.Rule == commits.Newest:
+	case c.Rule.TakesNewest() && len(c.Candidates) == 1:
 		return ", because it is your newest commit"
 	case marks.IsClosed(g):
 		return ", but it earns no points because its work came after the closing time"
 	case g.Withheld > 0 || slices.ContainsFunc(c.Candidates, scoresMore):
 		return ", but your grade isn't final yet"
+	case c.Rule == commits.Better && c.Counted < len(c.Candidates)-1:
+		return ", because your newest commit doesn't earn more"
+	case c.Rule == commits.Better:
+		return ", because it gives you the best score"
 	case slices.ContainsFunc(c.Candidates[c.Counted+1:], scoresSame):
 		return ", because it is the earliest commit with your best score after any late penalty"
 	}

@@ -91,6 +91,8 @@ func (p *gradePage) Frames(e marks.Evidence) (frames []frame) {
 		switch {
 		case isShort(file):
 			f.Title = "The short run"
+		case file == e.Trace && e.Seed == 0:
+			f.Title = "The full run"
 		case file == e.Trace:
 			f.Title = fmt.Sprintf("The full run with seed %d", e.Seed)
 		default:

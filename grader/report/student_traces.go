@@ -68,12 +68,17 @@ func takeTrace(e *marks.Evidence, dir, to string, code map[string][]byte) error 
 }
 
 // shareTraces copies the files that the student may see from the staff's folder, and writes the script of the diagrams.
-func shareTraces(shown *marks.Grade, staff, student string) error {
+// shown is the student's copy of g.
+func (r *Report) shareTraces(g, shown *marks.Grade, staff, student string) error {
 	var all error
-	for each := shown; each != nil; each = each.Other {
+	for each := shown; each != nil; each, g = each.Other, g.Other {
+		staffs := make(map[string]string)
+		for from, to := range r.Policy().SharedFiles(g) {
+			staffs[to] = filepath.Join(staff, filepath.FromSlash(from))
+		}
 		for _, e := range each.AllEvidence() {
 			_ = e.MapFiles(func(name string) (string, error) {
-				all = errors.Join(all, shareTrace(each, e.Again, name, staff, student))
+				all = errors.Join(all, r.shareTrace(each, e.Again, name, staffs[name], student))
 				return name, nil
 			})
 		}
@@ -87,8 +92,7 @@ func shareTraces(shown *marks.Grade, staff, student string) error {
 // shareTrace gives the student a file of the staff, with the student's command. If nothing must be hidden from the
 // student, both folders get the same file, which is stored once: each is still complete if the other one is moved or
 // deleted.
-func shareTrace(shown *marks.Grade, command, name, staff, student string) error {
-	staffs := filepath.Join(staff, filepath.FromSlash(name))
+func (r *Report) shareTrace(shown *marks.Grade, command, name, staffs, student string) error {
 	students := filepath.Join(student, filepath.FromSlash(name))
 	old, err := os.ReadFile(staffs)
 	if disk.Missing(err) {
@@ -98,7 +102,7 @@ func shareTrace(shown *marks.Grade, command, name, staff, student string) error 
 		return err
 	}
 	text := withCommand(useOwnDrawing(old, name), command)
-	redacted := record.Redact(shown, text)
+	redacted := r.Policy().WithoutSeeds(record.Redact(shown, text))
 	if err := disk.ReplaceUnsynced(students, redacted); err != nil {
 		return err
 	}

@@ -80,6 +80,28 @@ func TestAcceptingOneDoubtLeavesTheOthers(t *testing.T) {
 	c.requireHeld("")
 }
 
+// A first grading writes every row, however old its gradebook is. Twelve hours later, not even a new row is written.
+func TestAnOldGradebookGetsNoNewRows(t *testing.T) {
+	out := t.TempDir()
+	command := func(downloadedAt time.Time) *toyClass {
+		c := newToyClass(t, out, canvasBook)
+		c.Roster = rosterSavedAt(t, canvasBook, downloadedAt)
+		c.submit(c.ada, 0)
+		c.write()
+		return c
+	}
+	lastWeek := time.Now().AddDate(0, 0, -7)
+	c := command(lastWeek)
+	require.True(t, c.isUploaded())
+
+	c.Current.Gradebook.UsedAt = time.Now().Add(-13 * time.Hour)
+	clear(c.Uploads.Histories())
+	require.NoError(t, c.Current.Write(out))
+	require.NoError(t, c.Uploads.Write(out))
+	require.Empty(t, command(lastWeek).Rows(review.InCanvas))
+	require.True(t, command(time.Now()).isUploaded())
+}
+
 // A row that may have been uploaded is left out until the gradebook is downloaded again. Writing it again in the meantime
 // doesn't extend that period.
 func TestAnOldGradebookLeavesRowsOut(t *testing.T) {

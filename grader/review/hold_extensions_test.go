@@ -211,7 +211,7 @@ func TestExtensionsOfMoodle(t *testing.T) {
 		"a shorter one in the list": {
 			status: status{17: friday, 18: friday},
 			list:   "Ada,2026-12-20T12:00",
-			want:   []string{"20 12:00", "25 19:23"},
+			want:   []string{"25 19:23", "25 19:23"},
 			over:   "25",
 		},
 		"only a time in the list": {
@@ -237,15 +237,15 @@ func TestExtensionsOfMoodle(t *testing.T) {
 			status: status{17: friday, 18: sunday},
 			team:   "Team 1",
 			list:   "Ben,2026-12-20",
-			want:   []string{"25 19:23"},
-			over:   "25",
+			want:   []string{"27 19:23"},
+			over:   "27",
 		},
 		"a team in the list": {
 			status: status{17: friday, 18: sunday},
 			team:   "Team 1",
-			list:   "Team 1,2026-12-20",
-			want:   []string{"20 23:59"},
-			over:   "20",
+			list:   "Team 1,2026-12-28",
+			want:   []string{"28 23:59"},
+			over:   "28",
 		},
 		"a team, one unread": {
 			status:  status{17: unread, 18: friday},

@@ -7,9 +7,11 @@ import (
 	"strconv"
 	"time"
 
+	"distlabs/grader/internal/calendar"
 	"distlabs/grader/internal/format"
 	"distlabs/grader/internal/warning"
 	"distlabs/grader/marks"
+	"distlabs/grader/marks/choose"
 	"distlabs/grader/people"
 	"distlabs/grader/review/record"
 )
@@ -27,6 +29,12 @@ type Standing struct {
 	Note     string   // a doubt that does not keep the points from counting, or ""
 
 	Grade *marks.Grade // the result that Points comes from
+
+	// OpenUntil is the student's closing time if they could still submit better work after the grading, or else zero.
+	OpenUntil time.Time
+
+	// NewExtension describes one of [Review.NewExtensions] that could change the points, or is "".
+	NewExtension string
 
 	Listed   bool // the student is on a roster that the report has read
 	OnRoster bool // the student is on [Review.Roster]
@@ -61,8 +69,35 @@ func (r *Review) Standings(grades []*marks.Grade) ([]Standing, error) {
 			all[i].Deducted += g.Corrected.Points
 		}
 		r.addFinality(&all[i], f)
+		r.addLaterEvents(&all[i], r.factsAbout(recorded, f.home))
 	}
 	return all, nil
+}
+
+// addLaterEvents adds what could have changed a student's points since the grading.
+func (r *Review) addLaterEvents(s *Standing, f gradeFacts) {
+	if deadline := f.deadline().At; f.couldSubmitBetter(deadline) {
+		s.OpenUntil = r.Lab.Late.Closing(deadline)
+	}
+	for _, e := range r.NewExtensions {
+		// After a regrade, the row is one of the student's questions, which the staff may have settled.
+		isAsked := slices.ContainsFunc(r.Current.Doubts.Extensions, func(was record.Extension) bool {
+			return was.IsNew && was.Key() == e.Key()
+		})
+		if !isAsked && f.dependsOnRow(e) {
+			s.NewExtension = format.Plain(e.String())
+		}
+	}
+}
+
+// couldSubmitBetter reports whether a student with a deadline could still submit when the grading read the submissions,
+// and could have earned more despite the late penalty.
+func (f gradeFacts) couldSubmitBetter(deadline time.Time) bool {
+	g, readAt := f.grade, calendar.Or(f.today.submission.ReadAt, f.gradedAt)
+	if !readAt.Before(f.lab.Late.Closing(deadline)) {
+		return false
+	}
+	return g.Points < choose.Attainable(g)-f.lab.Late.Lateness(marks.Timing{At: readAt, Deadline: deadline}).Cost
 }
 
 // addFinality adds whether a student's points count for the course grade, and what the gradebook has in their place.
@@ -139,7 +174,9 @@ func (r *Review) aboutOldGradebook() (lines []string) {
 			continue
 		}
 		line := fmt.Sprintf("%s leaves out %s, because %s.", p.File, format.Counted(len(rows), "grade"), oldGradebook.reason)
-		changed := slices.DeleteFunc(rows, func(u uploadRow) bool { return u.before.lastRow().Grade == u.today.grade })
+		changed := slices.DeleteFunc(rows, func(u uploadRow) bool {
+			return u.before.Rows != nil && u.before.lastRow().Grade == u.today.grade
+		})
 		if len(changed) > 0 {
 			line += fmt.Sprintf(" The new points of %s are NOT UPLOADED.", someStudents(changed))
 		}

@@ -17,6 +17,7 @@ type gradebookEntry struct {
 	isMissing     bool      // the roster shows the grades, but has no row for the student
 	savedAt       time.Time // the roster cannot show later events
 	downloadedAt  time.Time // like savedAt, but a new download counts even if nothing has changed
+	usedAt        time.Time // see record.Gradebook.UsedAt
 	showsComments bool      // the roster shows comments
 	decimals      int       // the number of decimals in the roster's grades
 	usesScale     bool      // the grades are words of a scale

@@ -105,6 +105,7 @@ func (r *Review) entries(p *platform) []gradebookEntry {
 	common := gradebookEntry{
 		savedAt:          book.FirstSavedAt,
 		downloadedAt:     book.SavedAt,
+		usedAt:           book.UsedAt,
 		showsSubmissions: book.Times,
 		isCurrent:        showsGrades,
 	}
@@ -194,6 +195,9 @@ func (r *Review) stateOn(p *platform, i int, shown gradebookEntry) onPlatform {
 func (r *Review) recordUploads() error {
 	r.Uploads.all.Earlier = r.Uploads.lastWritten()
 	r.lowered = make(map[string]float64)
+	if book := r.Gradebook(); book.UsedAt.IsZero() && book.ShowsGrades() && !r.Stopped { // the first complete grading writes every row
+		book.UsedAt = time.Now()
+	}
 	for _, p := range r.platforms() {
 		if err := r.observe(p); err != nil {
 			return err

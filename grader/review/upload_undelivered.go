@@ -18,10 +18,6 @@ func (r *Review) withoutFeedback() []string {
 	if r.Withheld() != nil || !r.Uses(InMoodle) && !slices.ContainsFunc(r.Graded, hasRoute) {
 		return nil // there are no such files
 	}
-	if who := r.StillOpen(); who != "" {
-		return []string{fmt.Sprintf("There are no feedback files yet, because they show the graded seeds and %s. Grade "+
-			"again after that. To send a report sooner, take it from %s.", who, filepath.Join(r.Out, "students"))}
-	}
 	open, covered := r.questionsBySlug(), r.Feedback.Covered()
 	var waiting, gradedByHand, unreachable []string
 	for _, f := range r.finalities() {
@@ -51,15 +47,4 @@ func (r *Review) withoutFeedback() []string {
 			", and tell them that the grade on the platform is the one that counts"),
 		line(unreachable, "they didn't submit this lab's files through the platform or a repository. "+send),
 	)
-}
-
-// StillOpen says who could still submit at the time of the grading, or returns "" if nobody could. The feedback has to
-// wait until then, because it shows the graded seeds, which are the same for everybody.
-func (r *Review) StillOpen() string {
-	isRehearsal := len(r.Graded) == 1 && r.ReferenceDigest != "" &&
-		r.Current.Submissions[record.Key(r.Graded[0])].Files == r.ReferenceDigest
-	if r.When.IsZero() || isRehearsal {
-		return ""
-	}
-	return r.Current.Closings(r.Lab.Late).OpenAt(r.When)
 }

@@ -1,7 +1,7 @@
 // Package deadline works out each submission's deadline from the course's dates, the extensions and the other lists of
 // the staff. Start with [Dates.Apply].
 //
-// A student's deadline comes from the first of these sources that sets one:
+// A student's deadline is the latest that any of these sources sets:
 //
 //  1. the list of extensions
 //  2. the column deadline of the roster
@@ -87,12 +87,32 @@ type deadlineResolver struct {
 	general       []time.Time              // the deadline of each student without an extension
 	deadlineLines map[people.Member]string // the line that set a student's deadline; At == -1 means the whole group
 	timeRows      map[int]entry            // the row that set a submission's time
+	lengths       map[int][]length         // the extra time that each submission's rows give
+	applied       []UnmatchedRow           // the other rows in the list of extensions; see Dates.Grants
 }
 
 // Apply sets each submission's deadline, its submission time if a list gives one, and the revision to grade.
 // students must describe the students of each submission, in the order of sources, followed by the students
 // without a submission. roster names the file that their rows come from.
 func (o *Dates) Apply(sources []intake.Source, students []people.Team, roster string) (*Deadlines, error) {
+	d, err := o.resolve(sources, students, roster)
+	if err != nil {
+		return nil, err
+	}
+	return &d.Deadlines, d.finish()
+}
+
+// Grants returns the rows in the list of extensions that were applied to some students, and those that weren't. An
+// applied row without extra time has the general deadline.
+func (o *Dates) Grants(students []people.Team) (applied, unmatched []UnmatchedRow, err error) {
+	d, err := o.resolve(nil, students, "")
+	if err != nil {
+		return nil, nil, err
+	}
+	return d.applied, d.Unmatched, nil
+}
+
+func (o *Dates) resolve(sources []intake.Source, students []people.Team, roster string) (*deadlineResolver, error) {
 	d := &deadlineResolver{
 		dates:         o,
 		sources:       sources,
@@ -100,6 +120,7 @@ func (o *Dates) Apply(sources []intake.Source, students []people.Team, roster st
 		roster:        roster,
 		deadlineLines: make(map[people.Member]string),
 		timeRows:      make(map[int]entry),
+		lengths:       make(map[int][]length),
 	}
 	var err error
 	if d.zone, err = o.In(); err != nil {
@@ -123,11 +144,9 @@ func (o *Dates) Apply(sources []intake.Source, students []people.Team, roster st
 	}
 	d.useMoodle()
 	d.shareInGroups()
+	d.askAboutSums()
 	d.compareWithPlatform()
-	if err := d.checkMoodleTimes(); err != nil {
-		return nil, err
-	}
-	return &d.Deadlines, d.finish()
+	return d, d.checkMoodleTimes()
 }
 
 // setGeneral gives each student the deadline without extensions.

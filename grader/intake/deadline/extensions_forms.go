@@ -3,9 +3,12 @@ package deadline
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
+	"distlabs/grader/intake"
 	"distlabs/grader/internal/sheet"
+	"distlabs/grader/people"
 )
 
 // "Submitted at" is read like "handed in". In a form's export, however, it says when the student asked for more time.
@@ -65,4 +68,32 @@ func (f *extensionsFile) warnAboutRequestTimes() {
 		`decides the late penalty. If it shows when the student filled in a form, rename it "timestamp", and enter any `+
 		`times that the platform's export lacks under "handed in". Otherwise, rename it "handed in"`,
 		f.dates.Extensions, f.Column(f.Index(sheet.HandedIn)).Heading))
+}
+
+// ignoreResponseNumbers keeps the numbers in a column "ID" from identifying students if they count a form's responses.
+// Microsoft Forms puts that column first, before the times. If the staff have deleted the times, a number still can't name
+// a submission whose students are known under other names.
+func (f *extensionsFile) ignoreResponseNumbers() {
+	at := slices.IndexFunc(f.Columns, func(c sheet.Column) bool { return strings.EqualFold(c.Heading, "id") })
+	if at < 0 || f.isRoster {
+		return
+	}
+	next := f.Column(1)
+	mayBeTimestamp := at == 0 && next.Kind != sheet.Deadline && next.Kind != sheet.HandedIn && !next.RivalsDeadline()
+	read := f.rowOf
+	f.rowOf = func(line sheet.Line) people.Row {
+		row := read(line)
+		if row.Who != line.Cell(at) || !intake.IsNumber(row.Who) || sheet.IsIdentifier(row.Who) {
+			return row
+		}
+		namesOnlyFolder := func(i int) bool {
+			members := people.Team{People: f.students[i].People}
+			return members.People != nil && people.Find(row, []people.Team{members}) == nil
+		}
+		isForm := mayBeTimestamp && f.datesIn(line.Cell(1)) != nil
+		if isForm || row.Name+row.Email+row.Login != "" && slices.ContainsFunc(f.index.Find(row), namesOnlyFolder) {
+			row.Who = row.Name // the name may come from the column "student", which can also hold identifiers
+		}
+		return row
+	}
 }

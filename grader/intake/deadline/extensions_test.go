@@ -103,7 +103,7 @@ func TestTitlesTimestampsAndNotesGrantNothing(t *testing.T) {
 		"Lab 1 extensions,2025-10-20\nUpdated by,Ben Brook,2025-10-20\n2025-10-20\nstudent,deadline\nada,2 days",
 		"Distributed Systems,2025-10-20\nAutumn 2025,2025-10-20\ncs425,Autumn 2025\nstudent,deadline\nada,2 days",
 		"Stand;20.10.2025\nMonday, October 20, 2025\nVerteilte Systeme, 20.10.2025\nstudent;deadline\nada;2 days",
-		"ben,none\nstudent,deadline\nada,2 days\nada,2 days\nLast updated 2025-10-20\nben asked for 3 days\nTotal,,5 days",
+		"ben,none\nstudent,deadline\nada,2025-10-12\nada,2025-10-12\nLast updated 2025-10-20\nben asked for 3 days\nTotal,,5 days",
 		"Timestamp,student,deadline\n10/20/2025 9:00:00,ada,2 days\n10/20/2025 9:00:00,ben,\n10/20/2025 9:00:00,cleo,",
 		"2025-10-20 9:00,ben,\nTidsstempel,student,deadline\n2025-10-20 9:00,ada,2 days",
 		"student,deadline,date\nada,2 days,2025-10-20\nben,,2025-10-20",

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"path/filepath"
 )
 
 // maxList is the largest list in bytes. Even the gradebook of a very large class takes only a few megabytes.
@@ -17,9 +18,19 @@ const MaxRows = 20_000
 var ErrTooManyRows = fmt.Errorf("it has more than %d rows, which is the limit for a list; "+
 	"check that it is the right file, and delete any unused rows", MaxRows)
 
+// ListCopies is the folder in which a report stores copies of its lists.
+const ListCopies = "_lists"
+
+// IsListCopy reports whether a file is a report's copy of a list. The staff can't save such a copy again, so it is read
+// in any form and size that a released version accepted.
+func IsListCopy(path string) bool { return filepath.Base(filepath.Dir(path)) == ListCopies }
+
 // ReadList reads a roster or a similar list. It refuses a file that is far too large to be one, because parsing that file
 // could use up the memory.
 func ReadList(path string) ([]byte, error) {
+	if IsListCopy(path) {
+		return os.ReadFile(path)
+	}
 	f, err := os.Open(path)
 	if err != nil {
 		return nil, err

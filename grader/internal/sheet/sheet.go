@@ -17,6 +17,7 @@ type Doubt struct {
 	Students    []int // the indexes of the students whose row it may be, or nil if it could be anyone's
 	IsAmbiguous bool  // it is an ordinary row that matches several students
 	IsInRoster  bool  // it is in the roster, and not in the extensions file
+	IsSum       bool  // it was applied, but another row's extra time may come on top
 
 	Conditions      []Condition // set if the row was read, but may not count
 	HasTimeOrCommit bool        // deleting the row would lose more than its extension

@@ -21,14 +21,14 @@ type Closing struct {
 type Closings []Closing
 
 // Closings returns the closing time of each student with a deadline, and of each extension that hasn't been matched to a
-// student. If late work counts forever, the deadline with its grace period stands in for the closing time. r may be nil.
+// student. r may be nil.
 func (r *Record) Closings(late marks.Late) (all Closings) {
 	if r == nil {
 		return nil
 	}
 	add := func(student string, deadline time.Time) {
 		if !deadline.IsZero() && deadline.Before(calendar.Unlimited) {
-			all = append(all, Closing{student, calendar.Closing(deadline, max(late.Until, late.Grace))})
+			all = append(all, Closing{student, late.Closing(deadline)})
 		}
 	}
 	for _, s := range r.Students {

@@ -3,6 +3,7 @@ package record
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	"distlabs/grader/marks"
 )
@@ -19,6 +20,8 @@ type Final struct {
 	Scoring string `json:"scoring,omitempty"` // see [Basis.Scoring]
 	Setup   Setup  `json:"setup,omitzero"`
 
+	Deadline time.Time `json:"deadline,omitzero"` // the student's own; zero if there was none
+
 	// Missed holds the [shareOf] each test that didn't earn all its points. It is nil if the results are no longer known.
 	Missed map[string]int `json:"missed,omitzero"`
 }
@@ -26,6 +29,8 @@ type Final struct {
 // A Fall says that a student's files earn less than [Student.Final], and that the staff haven't accepted this.
 type Fall struct {
 	Tests []string // the tests that lost points; nil if none did, or if they aren't known
+
+	HasEarlierDeadline bool // the grade is lower because the student's deadline has become earlier
 }
 
 // finalOf returns the description of one of the [Record.Results]. was is the final grade that it replaces, or nil. An
@@ -40,6 +45,8 @@ func (r *Record) finalOf(g *marks.Grade, was *Final) *Final {
 		Scoring: r.BasisOf(g).Scoring,
 		Setup:   s.Setup,
 		Missed:  make(map[string]int),
+
+		Deadline: s.Deadline.At,
 	}
 	hasSameFiles := was != nil && was.resultOfFiles(g, f.Files) == g
 	g.EachTest(func(t marks.TestScore) {
@@ -99,8 +106,24 @@ func (r *Record) TrackFalls(earlier *Record, lab *marks.Lab, today []*marks.Grad
 		s.Fall = nil
 		if s.Final != nil && Submitted(today[i]) {
 			s.Fall = r.fallFrom(s.Final, lab, today[i])
+			if r.fellWithDeadline(s.Final, lab, today[i]) {
+				s.Fall = cmp.Or(s.Fall, new(Fall))
+				s.Fall.HasEarlierDeadline = true
+			}
 		}
 	}
+}
+
+// fellWithDeadline reports whether a result is below a final grade because the student's deadline has become earlier.
+// The staff rarely mean that, but it happens whenever somebody grades with an old course.yaml or extensions file.
+func (r *Record) fellWithDeadline(was *Final, lab *marks.Lab, g *marks.Grade) bool {
+	now := r.Submissions[Key(g)]
+	isEarlier := !now.Deadline.At.IsZero() && was.Deadline.Sub(now.Deadline.At) >= time.Minute
+	if !isEarlier || !was.isAbove(g) || now.Setup.IsZero() || g.Lateness == nil {
+		return false
+	}
+	before := lab.Late.Lateness(marks.Timing{At: submittedAt(g), Deadline: was.Deadline})
+	return before.Cost < g.Lateness.Cost || now.ByDeadline && now.contents() != was.Files
 }
 
 // carryFinals gives each student the last final grade from an earlier record. A student who has none shares a partner's.

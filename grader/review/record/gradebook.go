@@ -41,6 +41,9 @@ type Gradebook struct {
 	// FirstSavedAt is the SavedAt of the first file with these contents. Copying a roster does not make it newer.
 	// Invariant: FirstSavedAt is not after SavedAt.
 	FirstSavedAt time.Time `json:"first_saved_at,omitzero"`
+
+	// UsedAt is when the report first wrote its upload files with this download. It is zero until then.
+	UsedAt time.Time `json:"used_at,omitzero"`
 }
 
 // An Entry is a student's row in a gradebook.
@@ -121,8 +124,12 @@ func GradebookOf(roster *Roster, lab *marks.Lab, column string) Gradebook {
 	return b
 }
 
-// keepAgeOf copies FirstSavedAt from an earlier gradebook with the same contents.
+// keepAgeOf copies FirstSavedAt from an earlier gradebook with the same contents, and UsedAt unless the file was saved
+// after that.
 func (b *Gradebook) keepAgeOf(earlier Gradebook) {
+	if earlier.ShowsGrades() && b.SavedAt.Before(earlier.UsedAt) {
+		b.UsedAt = earlier.UsedAt
+	}
 	if b.Digest == earlier.Digest && earlier.FirstSavedAt.Before(b.FirstSavedAt) {
 		b.FirstSavedAt = earlier.FirstSavedAt
 	}

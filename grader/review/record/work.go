@@ -64,6 +64,16 @@ func isBlank(g *marks.Grade, part marks.PartScore) bool {
 	return hasNoFiles || g.AllStubs || part.Stubs || lacksItsFiles
 }
 
+// BlankParts returns the number of parts whose code is missing, or is the same as the stubs.
+func BlankParts(g *marks.Grade) (n int) {
+	for _, part := range g.Parts {
+		if isBlank(g, part) {
+			n++
+		}
+	}
+	return n
+}
+
 // lostParts returns the parts that earned points with a student's earlier files, but now earn less and have code
 // that is missing or back to the stubs. g is the student's element of [Record.Results].
 //
