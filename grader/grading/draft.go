@@ -1,7 +1,6 @@
 package grading
 
 import (
-	"errors"
 	"path/filepath"
 
 	"distlabs/grader/internal/disk"
@@ -38,16 +37,20 @@ func (c *Class) publish(r *newReport, grades []*marks.Grade) (briefing *review.B
 				return err
 			}
 		}
-		state, now := c.keep(r.Report), r.inputs.Update(r.past.Was, c.Lab, grades)
+		state, now := c.keep(r), r.inputs.Update(r.past.Was, c.Lab, grades)
 		past := review.Past{Was: r.past.Was, Uploads: r.past.Uploads.Carried(r.past.Was, now.Record)}
-		facts, err := state.facts(c.course, c.Lab, past, now, grades)
+		facts, err := state.facts(c.Lab, past, now, grades)
 		if err != nil {
 			return err
 		}
 		if briefing, err = writeReport(change, r.Report, facts); err != nil {
 			return err
 		}
-		return errors.Join(c.writeLists(), c.keep(r.Report).Write())
+		if err := c.writeLists(); err != nil {
+			return err
+		}
+		state.HidesSeeds = state.HidesSeeds || briefing.Outcome.IsOpen
+		return state.Write()
 	})
 	return briefing, err
 }

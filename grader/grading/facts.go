@@ -5,7 +5,6 @@ import (
 	"path/filepath"
 	"time"
 
-	"distlabs/grader/intake"
 	"distlabs/grader/internal/disk"
 	"distlabs/grader/internal/journal"
 	"distlabs/grader/marks"
@@ -36,9 +35,9 @@ func ReadPast(course *runner.Course, out string) (past review.Past, err error) {
 }
 
 // Rewrite writes the files about the whole class again. It reads none of the grading's input files.
-func (k *State) Rewrite(change *journal.Change, course *runner.Course, pages *report.Report, past review.Past,
+func (k *State) Rewrite(change *journal.Change, pages *report.Report, past review.Past,
 	grades []*marks.Grade) (*review.Briefing, error) {
-	facts, err := k.storedFacts(course, pages.Lab, past, grades)
+	facts, err := k.storedFacts(pages.Lab, past, grades)
 	if err != nil {
 		return nil, err
 	}
@@ -46,13 +45,13 @@ func (k *State) Rewrite(change *journal.Change, course *runner.Course, pages *re
 }
 
 // storedFacts returns the facts for a command that doesn't grade the class.
-func (k *State) storedFacts(course *runner.Course, lab *marks.Lab, past review.Past, grades []*marks.Grade) (review.Facts, error) {
-	return k.facts(course, lab, past, past.Was.With(k.addedRoster, lab, grades, k.Dates), grades)
+func (k *State) storedFacts(lab *marks.Lab, past review.Past, grades []*marks.Grade) (review.Facts, error) {
+	return k.facts(lab, past, past.Was.With(k.addedRoster, lab, grades, k.Dates), grades)
 }
 
 // facts completes the facts from the report's folder and the clock.
-func (k *State) facts(course *runner.Course, lab *marks.Lab, past review.Past, now record.Update,
-	grades []*marks.Grade) (f review.Facts, err error) {
+func (k *State) facts(lab *marks.Lab, past review.Past, now record.Update, grades []*marks.Grade) (f review.Facts, err error) {
+	disclosure := report.Disclosure{Lab: lab, Early: !k.Over, HidesSeeds: k.HidesSeeds || now.Record.IsOpenAt(lab.Late, k.When)}
 	f = review.Facts{
 		Past:             past,
 		Now:              now,
@@ -60,16 +59,14 @@ func (k *State) facts(course *runner.Course, lab *marks.Lab, past review.Past, n
 		Grades:           grades,
 		At:               time.Now(),
 		GradedAt:         k.When,
+		CollectedAt:      k.CollectedAt,
 		IsStopped:        k.Stopped,
 		IsComplete:       k.Complete,
 		DespiteReference: k.DespiteReference,
 		Misplaced:        make(map[string][]string),
 		Uncorrected:      make(map[string]*marks.Grade),
-		Comment:          (&report.Disclosure{Lab: lab, Early: !k.Over}).Comment,
+		Comment:          disclosure.Comment,
 		Commands:         review.Commands{Out: k.Out, Arguments: k.arguments()},
-	}
-	if files, err := course.Reference(lab); err == nil { // an autograder has none
-		f.ReferenceDigest = intake.Of("", files).Digest()
 	}
 	isImported := past.Uploads.IsImported()
 	for _, g := range grades {

@@ -185,7 +185,7 @@ func (w *week) grade() {
 
 // acceptSuggestions grades with the cells of the last grading's copy of the roster.
 func (w *week) acceptSuggestions() {
-	if name := w.record().Doubts.SuggestedRoster; name != "" {
+	if name := w.record().Unsettled.SuggestedRoster; name != "" {
 		copied, err := people.Read(filepath.Join(w.out, name))
 		require.NoError(w, err)
 		for _, s := range w.students {

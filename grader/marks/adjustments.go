@@ -134,8 +134,8 @@ func (g *Grade) AtMostIf(c Charge) Net { return c.On(g.afterCorrection(g.Subtota
 // grade worse, and otherwise 0.
 func (g *Grade) GainIf(c Charge) int { return g.NetIf(c).Compare(g.Net()) }
 
-// Differs reports whether any work would get another grade with the other charge.
-func (c Charge) Differs(other Charge) bool { return c.On(Unlimited).Compare(other.On(Unlimited)) != 0 }
+// Compare is [Net.Compare] for the same work with two charges, however many points it has.
+func (c Charge) Compare(other Charge) int { return c.On(Unlimited).Compare(other.On(Unlimited)) }
 
 // IsFree reports whether the charge leaves every grade as it would be on time.
-func (c Charge) IsFree() bool { return !c.Differs(Charge{}) }
+func (c Charge) IsFree() bool { return c.Compare(Charge{}) == 0 }

@@ -78,6 +78,25 @@ func TestAcceptingOneDoubtLeavesTheOthers(t *testing.T) {
 	c.requireHeld("")
 }
 
+// A first grading writes every row, however old its gradebook is. Twelve hours later, not even a new row is written.
+func TestAnOldGradebookGetsNoNewRows(t *testing.T) {
+	rows := func(past review.Past, downloadedAt, at time.Time) (*review.Briefing, int) {
+		c := newToyClass(t, "", canvasBook)
+		c.Roster = rosterSavedAt(t, canvasBook, downloadedAt)
+		o := review.Decide(c.factsAfter(past, at))
+		return o.Brief(review.Feedback{}), len(o.Rows(review.InCanvas))
+	}
+	lastWeek, later := monday.AddDate(0, 0, -7), monday.Add(13*time.Hour)
+	first, n := rows(review.Past{}, lastWeek, monday)
+	require.Equal(t, 3, n)
+
+	withoutRows := review.Past{Was: first.Past().Was}
+	_, n = rows(withoutRows, lastWeek, later)
+	require.Zero(t, n)
+	_, n = rows(withoutRows, later, later)
+	require.Equal(t, 3, n)
+}
+
 // A row that may have been uploaded is left out until the gradebook is downloaded again. Writing it again in the meantime
 // doesn't extend that period.
 func TestAnOldGradebookLeavesRowsOut(t *testing.T) {

@@ -275,7 +275,7 @@ func TestFallsWaitForTheQuestionAboutGroups(t *testing.T) {
 	c := uploadedClass(t)
 	c = newToyClass(t, c.Out, canvasBook+"dan,4,94,dan,A,\n")
 	c.Complete = true
-	c.Doubts.HoldsZeros = true
+	c.Unsettled.HoldsZeros = true
 	stricter(c)
 	c.write()
 	require.Contains(t, c.Outcome.FallAdvice("STUDENT"), "-replace STUDENT")

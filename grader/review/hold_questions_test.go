@@ -37,8 +37,8 @@ func TestAnUnclearExtensionHoldsBackARepository(t *testing.T) {
 	lab := markstest.Toy()
 	perfect := toyGrade(lab, "ada", nil)
 	causeOf := func(g *marks.Grade, s record.Submission) Cause {
-		state := onPlatform{grade: g, today: result{graded: true, submission: s}}
-		return questionsAbout(gradeFacts{onPlatform: state, lab: lab, class: new(record.Record), recorded: new(record.Student)}).next().cause
+		state := onPlatform{recorded: new(record.Student), grade: g, today: result{graded: true, submission: s}}
+		return questionsAbout(gradeFacts{onPlatform: state, lab: lab, class: new(record.Record)}).next().cause
 	}
 	today := record.Submission{Deadline: deadline.Deadline{Open: "the date cannot be read"}}
 	require.Equal(t, noCause, causeOf(perfect, today), "it isn't a repository")

@@ -7,7 +7,10 @@ import (
 	"strconv"
 	"time"
 
+	"distlabs/grader/internal/calendar"
+	"distlabs/grader/internal/format"
 	"distlabs/grader/marks"
+	"distlabs/grader/marks/choose"
 	"distlabs/grader/people"
 	"distlabs/grader/review/record"
 )
@@ -26,14 +29,22 @@ type Standing struct {
 
 	Grade *marks.Grade // the result that Points comes from
 
+	// OpenUntil is the student's closing time if they could still submit better work after the grading, or else zero.
+	OpenUntil time.Time
+
+	// NewExtension describes a row that the extensions file has gained since the grading and that could change the
+	// points, or is "".
+	NewExtension string
+
 	Listed   bool // the student is on a roster that the report has read
 	OnRoster bool // the student is on the roster that the command has read
 	Added    bool // the student is on that roster, but on no earlier one
 	HasNone  bool // the column hand_in confirms that the student has no submission
 }
 
-// Standings returns the points of each student, as grades.csv lists them.
-func (a *Assessment) Standings() (all []Standing) {
+// Standings returns the points of each student, as grades.csv lists them. newRows holds the rows that the extensions file
+// has gained since the grading.
+func (a *Assessment) Standings(newRows []record.Extension) (all []Standing) {
 	for _, student := range a.Students {
 		g, recorded := student.Result, student.Recorded
 		s := Standing{
@@ -49,9 +60,36 @@ func (a *Assessment) Standings() (all []Standing) {
 			HasNone:  people.Row{HandIn: recorded.HandIn}.HasNone(),
 		}
 		a.addFinality(&s, student)
+		s.addLaterEvents(a.factsAbout(student.home), newRows)
 		all = append(all, s)
 	}
 	return all
+}
+
+// addLaterEvents adds what could have changed a student's points since the grading.
+func (s *Standing) addLaterEvents(f gradeFacts, newRows []record.Extension) {
+	if deadline := f.deadline().At; f.couldSubmitBetter(deadline) {
+		s.OpenUntil = f.lab.Late.Closing(deadline)
+	}
+	for _, e := range newRows {
+		// After a regrade, the row is one of the student's questions, which the staff may have settled.
+		isAsked := slices.ContainsFunc(f.class.Unsettled.Extensions, func(was record.Extension) bool {
+			return was.IsNew && was.Key() == e.Key()
+		})
+		if !isAsked && f.dependsOnRow(e) {
+			s.NewExtension = format.Plain(e.String())
+		}
+	}
+}
+
+// couldSubmitBetter reports whether a student with a deadline could still submit when the grading read the submissions,
+// and could have earned more despite the late penalty.
+func (f gradeFacts) couldSubmitBetter(deadline time.Time) bool {
+	g, readAt := f.grade, calendar.Or(f.today.submission.ReadAt, f.gradedAt)
+	if !readAt.Before(f.lab.Late.Closing(deadline)) {
+		return false
+	}
+	return f.lab.Late.Charge(marks.Timing{At: readAt, Deadline: deadline}).On(choose.Attainable(g)).Compare(g.Net()) > 0
 }
 
 // addFinality adds whether a student's points count for the course grade, and what the gradebook has in their place.

@@ -120,7 +120,9 @@ func (o *Outcome) aboutOldGradebook() (lines []string) {
 			continue
 		}
 		line := fmt.Sprintf("%s leaves out %s, because %s.", p.File, format.Counted(len(rows), "grade"), rows[0].reason)
-		changed := slices.DeleteFunc(rows, func(u uploadRow) bool { return u.before.lastRow().Grade == u.today.grade })
+		changed := slices.DeleteFunc(rows, func(u uploadRow) bool {
+			return u.before.Rows != nil && u.before.lastRow().Grade == u.today.grade
+		})
 		if len(changed) > 0 {
 			line += fmt.Sprintf(" The new points of %s are NOT UPLOADED.", someStudents(changed))
 		}

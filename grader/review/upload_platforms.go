@@ -66,9 +66,9 @@ func (p *platform) knows(student people.Person) bool {
 type onPlatform struct {
 	platform   *platform
 	grade      *marks.Grade // the student's result
+	recorded   *record.Student
 	student    people.Person
 	historyKey string         // see platform.key
-	studentKey string         // see record.Student.Key
 	now        gradebookEntry // what the platform shows
 	before     history        // what earlier uploads contained
 	today      result         // what this upload would contain
@@ -102,6 +102,7 @@ func (a *Assessment) entries(p *platform) []gradebookEntry {
 	common := gradebookEntry{
 		savedAt:          book.FirstSavedAt,
 		downloadedAt:     book.SavedAt,
+		usedAt:           book.UsedAt,
 		showsSubmissions: book.Times,
 		isCurrent:        showsGrades,
 	}
@@ -163,7 +164,7 @@ func (a *Assessment) stateOn(p *platform, student *Student, shown gradebookEntry
 		platform:   p,
 		grade:      g,
 		student:    recorded.Identity(),
-		studentKey: recorded.Key,
+		recorded:   recorded,
 		historyKey: p.key(recorded.Key, recorded.Person),
 		now:        shown,
 		today:      student.today,
@@ -202,6 +203,9 @@ func (p *platform) obstacleFor(student people.Person, book *record.Gradebook) Ca
 func (o *Outcome) recordUploads() {
 	o.uploads.all.Earlier = o.uploads.lastWritten()
 	o.lowered = make(map[string]float64)
+	if book := o.Gradebook(); book.UsedAt.IsZero() && book.ShowsGrades() && !o.facts.IsStopped {
+		book.UsedAt = o.facts.At // the first complete grading writes every row
+	}
 	for _, p := range platformsOf(o.Record) {
 		o.observe(p)
 		o.askQuestions()
@@ -213,7 +217,7 @@ func (o *Outcome) recordUploads() {
 			if u.cause == noCause {
 				row.At = o.facts.At
 				if was := u.before.lastRow(); was.Grade > row.Grade {
-					o.lowered[u.studentKey] = was.Grade
+					o.lowered[u.recorded.Key] = was.Grade
 				}
 			}
 			h := o.uploads.of(u.historyKey, u.student)

@@ -19,10 +19,6 @@ func (b *Briefing) withoutFeedback() []string {
 	if o.Withheld() != nil || !o.Uses(InMoodle) && !slices.ContainsFunc(o.Graded, hasRoute) {
 		return nil // there are no such files
 	}
-	if who := o.StillOpen(); who != "" {
-		return []string{fmt.Sprintf("There are no feedback files yet, because they show the graded seeds and %s. Grade "+
-			"again after that. To send a report sooner, take it from %s.", who, filepath.Join(o.adviser.Out, "students"))}
-	}
 	open, covered := o.bySlug, b.feedback.Covered
 	var waiting, gradedByHand, unreachable []string
 	for _, s := range o.Students {
@@ -52,15 +48,4 @@ func (b *Briefing) withoutFeedback() []string {
 			", and tell them that the grade on the platform is the one that counts"),
 		line(unreachable, "they didn't submit this lab's files through the platform or a repository. "+send),
 	)
-}
-
-// StillOpen says who could still submit at the time of the grading, or returns "" if nobody could. The feedback has to
-// wait until then, because it shows the graded seeds, which are the same for everybody.
-func (o *Outcome) StillOpen() string {
-	isRehearsal := len(o.Graded) == 1 && o.facts.ReferenceDigest != "" &&
-		o.Record.Submissions[record.Key(o.Graded[0])].Files == o.facts.ReferenceDigest
-	if o.facts.GradedAt.IsZero() || isRehearsal {
-		return ""
-	}
-	return o.Record.Closings(o.Lab.Late).OpenAt(o.facts.GradedAt)
 }

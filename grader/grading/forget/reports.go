@@ -314,7 +314,7 @@ func (r *storedReport) rewrite(course *runner.Course, f *eraser) error {
 	if err != nil {
 		return err
 	}
-	past.Was.Doubts.Extensions = slices.DeleteFunc(past.Was.Doubts.Extensions, func(e record.Extension) bool {
+	past.Was.Unsettled.Extensions = slices.DeleteFunc(past.Was.Unsettled.Extensions, func(e record.Extension) bool {
 		return strings.EqualFold(e.Student, r.student) || f.person.Is(people.Person{Name: e.Student})
 	})
 	f.removeFromDoubts(past.Was)
@@ -346,7 +346,7 @@ func (r *storedReport) rewrite(course *runner.Course, f *eraser) error {
 		if err := errors.Join(r.state.Write(), r.removeDecisions(change, past.Was, f.person)); err != nil {
 			return err
 		}
-		_, err := r.state.Rewrite(change, course, pages, past, grades)
+		_, err := r.state.Rewrite(change, pages, past, grades)
 		return err
 	})
 }

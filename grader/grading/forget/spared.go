@@ -83,7 +83,7 @@ func (f *eraser) otherOwner(r *storedReport, reports []*storedReport) string {
 			}
 		}
 	}
-	if g := r.grade; r.record.Doubts.SomeGroups && g.Canvas != "" && len(g.Roster) == 1 &&
+	if g := r.grade; r.record.Unsettled.SomeGroups && g.Canvas != "" && len(g.Roster) == 1 &&
 		people.IsUnlikeOwner(g.Student, g.Roster[0], nil) {
 		return "it seems to be a group's upload"
 	}

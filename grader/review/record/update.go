@@ -35,7 +35,7 @@ type Inputs struct {
 
 	Submissions  map[string]Submission // see the fields of [Record]
 	RefusedLines []string
-	Doubts       Doubts
+	Unsettled    Unsettled
 
 	// IsSameRoster is true if a regrade has read the earlier grading's roster. The students and the gradebook then come
 	// from the earlier record, which may include additions from newer rosters.
@@ -53,7 +53,7 @@ func (in Inputs) Update(earlier *Record, lab *marks.Lab, grades []*marks.Grade) 
 		u.Ignored = []string{err.Error()} // the deadlines concerned are open
 	}
 	r.RefusedLines = in.RefusedLines
-	r.Doubts = in.Doubts
+	r.Unsettled = in.Unsettled
 	if in.Column != "" {
 		r.Gradebook = GradebookOf(in.Roster, lab, in.Column)
 	}

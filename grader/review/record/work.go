@@ -1,9 +1,7 @@
 package record
 
 import (
-	"regexp"
 	"slices"
-	"strconv"
 	"time"
 
 	"distlabs/grader/commits"
@@ -54,6 +52,16 @@ func isBlank(g *marks.Grade, part marks.PartScore) bool {
 	hasNoFiles := g.Rejection != nil && g.Rejection.Cause == marks.CauseIngest
 	lacksItsFiles := part.OnlyStubs && len(part.Replaced) == 0
 	return hasNoFiles || g.AllStubs || part.Stubs || lacksItsFiles
+}
+
+// BlankParts returns the number of parts whose code is missing, or is the same as the stubs.
+func BlankParts(g *marks.Grade) (n int) {
+	for _, part := range g.Parts {
+		if isBlank(g, part) {
+			n++
+		}
+	}
+	return n
 }
 
 // lostParts returns the parts that earned points with a student's earlier files, but now earn less and have code
@@ -127,33 +135,3 @@ func (r *Record) isChosenByStaff(was *Student, now Basis, g *marks.Grade) bool {
 	hasNewSettings := was.Basis.LateRule != now.LateRule || was.Basis.Listed != now.Listed
 	return now.ByCommitFlag || isRematched || isSelected && hasNewSettings && otherFiles(was.Basis, now)
 }
-
-// restoreWork sets [Student.Work] in a record from a version that didn't store it. rows holds the rows of grades.csv.
-func (r *Record) restoreWork(rows []oldRow) {
-	if len(rows) != len(r.Students) {
-		return
-	}
-	for i, s := range r.Students {
-		_, isCurrent := rows[i]["final_points"]
-		if isCurrent || s.Work != nil || s.Submission == "" || rows[i].number("points") != s.Basis.Points {
-			continue
-		}
-		w := &Work{
-			Points:     s.Basis.Points,
-			Parts:      make(map[string]int),
-			Submission: s.Basis.Submission,
-			Files:      s.Basis.Files,
-			At:         r.Submissions[s.Submission].At,
-		}
-		for heading, cell := range rows[i] {
-			if points, _ := strconv.Atoi(cell); points > 0 && partName.MatchString(heading) {
-				w.Parts[heading] = points
-			}
-		}
-		if len(w.Parts) > 0 {
-			s.Work = w
-		}
-	}
-}
-
-var partName = regexp.MustCompile(`^[0-9]+[A-Z]$`)
