@@ -63,6 +63,6 @@ func TestTimeByDelay(t *testing.T) {
 		due, err := c.General()
 		require.NoError(t, err)
 		at := c.timeByDelay(0, intake.Source{At: row.Submitted(time.UTC), Deadline: due})
-		require.Equal(t, tc.penalty, c.penaltyOf(marks.Timing{At: at, Deadline: due}), tc)
+		require.Equal(t, tc.penalty, c.Lab.Late.Charge(marks.Timing{At: at, Deadline: due}).Cost, tc)
 	}
 }
