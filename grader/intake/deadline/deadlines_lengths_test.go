@@ -73,12 +73,14 @@ func TestAResponseNumberIsNotAStudent(t *testing.T) {
 
 // An earlier version may have accepted a list that is beyond today's limits.
 func TestAReportsCopyHasNoLimits(t *testing.T) {
-	text := "student,deadline" + strings.Repeat(",notes", 2000) + "\nben,2 days\n"
+	text := "student,deadline" + strings.Repeat(",", 2000) + "notes\nben,2 days\n"
 	_, err := people.Read(extensions(t, text))
 	require.ErrorContains(t, err, "limit")
 
 	file := filepath.Join(t.TempDir(), disk.ListCopies, "extensions.csv")
 	require.NoError(t, os.Mkdir(filepath.Dir(file), 0o700))
 	require.NoError(t, os.WriteFile(file, []byte(text), 0o600))
-	require.Equal(t, 12, applyTo(t, file, people.Row{}).Of[1].At.Day())
+	list, err := people.Read(file)
+	require.NoError(t, err)
+	require.Equal(t, "2 days", list.Rows[0].Deadline)
 }
