@@ -9,6 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"distlabs/grader/marks"
 	"distlabs/grader/review"
 	"distlabs/grader/review/record"
 )
@@ -127,4 +128,21 @@ func TestAZeroWaitsForTheDeadline(t *testing.T) {
 		c.grades = c.grades[1:]
 		require.Equal(t, want, c.decideAfter(nil, at).adasHold(), at)
 	}
+}
+
+func TestConfirmingAnEarlierDeadlineAcceptsOnlyItsOwnFalls(t *testing.T) {
+	c := secondGrading(t, canvasBook, func(c *toyClass) {
+		c.fail(c.ada, firstTest)
+		c.facts.Deadline.At = toyDeadline.AddDate(0, -1, 0)
+		for _, g := range c.grades {
+			c.Submissions[g.ID] = c.facts
+			g.BeLate(c.Lab.Late.Lateness(marks.Timing{At: toyDeadline, Deadline: c.facts.Deadline.At}))
+		}
+	})
+	require.Equal(t, review.Cause("missed-by-class"), c.adasHold())
+	past, _, err := review.ConfirmForClass(c.later(c.Past()), "")
+	require.NoError(t, err)
+	students := review.Decide(c.later(past)).Students
+	require.NotNil(t, students[0].Recorded.Fall, "Ada has also lost a test")
+	require.Nil(t, students[1].Recorded.Fall)
 }
