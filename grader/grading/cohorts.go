@@ -77,17 +77,17 @@ func (c *Class) aboutSuccession() []string {
 	return []string{fmt.Sprintf(warning, cmp.Or(c.Regrades, c.Out))}
 }
 
-// doubtfulDecisions returns the value for [record.Doubts.Decisions]. Earlier doubts remain, because grading again doesn't
+// doubtfulDecisions returns the value for [record.Unsettled.Decisions]. Earlier doubts remain, because grading again doesn't
 // answer them.
 func (c *Class) doubtfulDecisions() (map[string][]people.Person, error) {
 	if c.startsAfresh() {
 		return nil, nil
 	}
 	if c.succession == sameClass {
-		return c.earlier.Doubts.Decisions, nil
+		return c.earlier.Unsettled.Decisions, nil
 	}
 	doubts := make(map[string][]people.Person)
-	maps.Copy(doubts, c.earlier.Doubts.Decisions)
+	maps.Copy(doubts, c.earlier.Unsettled.Decisions)
 	add := func(key, submission string) {
 		if c.succession == possiblyNewTerm {
 			doubts[key] = nil

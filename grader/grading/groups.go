@@ -56,12 +56,12 @@ func (c *Class) recordCanvasGroups() []string {
 	return warnings
 }
 
-// confirmedUploads returns the value for [record.Doubts.ConfirmedUploads].
+// confirmedUploads returns the value for [record.Unsettled.ConfirmedUploads].
 func (c *Class) confirmedUploads() []string {
 	if c.startsAfresh() {
 		return nil
 	}
-	keys := slices.Clone(c.earlier.Doubts.ConfirmedUploads)
+	keys := slices.Clone(c.earlier.Unsettled.ConfirmedUploads)
 	if c.earlier.ConfirmedZeros {
 		grades := c.earlierGrades()
 		for _, s := range c.earlier.Students {

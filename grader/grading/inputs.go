@@ -83,7 +83,7 @@ func hadExtensions(out string) bool {
 		return d.Commit != "" || d.Listed != "" && !rosterHasTimes
 	}
 	isInFile := func(e record.Extension) bool { return !e.IsInRoster && !e.IsNew }
-	return slices.ContainsFunc(rec.Students, isFromFile) || slices.ContainsFunc(rec.Doubts.Extensions, isInFile)
+	return slices.ContainsFunc(rec.Students, isFromFile) || slices.ContainsFunc(rec.Unsettled.Extensions, isInFile)
 }
 
 // withCopies returns the options with the copies in a report in the place of the lists. It replaces the roster only if

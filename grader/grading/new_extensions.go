@@ -28,7 +28,7 @@ func (k *State) Closings(rec *record.Record, late marks.Late) (record.Closings, 
 		return nil, fmt.Errorf("%s: %s", k.Out, rows[0])
 	}
 	rec = rec.Clone()
-	rec.Doubts.Extensions = slices.Concat(rec.Doubts.Extensions, rows)
+	rec.Unsettled.Extensions = slices.Concat(rec.Unsettled.Extensions, rows)
 	return rec.Closings(late), nil
 }
 

@@ -9,7 +9,6 @@ import (
 
 	"distlabs/grader/internal/disk"
 	"distlabs/grader/internal/locate"
-	"distlabs/grader/report"
 	"distlabs/grader/review/record"
 )
 
@@ -81,7 +80,7 @@ func (k State) Write() error {
 }
 
 // keep returns the state of the grading that the report stores.
-func (c *Class) keep(r *report.Report) State {
+func (c *Class) keep(r *newReport) State {
 	return State{
 		Options: c.withGivenLists(),
 		Over:    !r.Disclosure.Early,
@@ -90,8 +89,8 @@ func (c *Class) keep(r *report.Report) State {
 		Sandbox: r.Sandbox,
 		Stopped: r.Stopped,
 
-		HidesSeeds:  r.Policy().HidesSeeds,
-		CollectedAt: r.CollectedAt,
+		HidesSeeds:  r.Disclosure.HidesSeeds,
+		CollectedAt: r.collectedAt,
 	}
 }
 

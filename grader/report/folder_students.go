@@ -30,10 +30,10 @@ func keepAddedFiles(change *journal.Change) error {
 }
 
 // removeFormerStudents removes the pages in students that no longer belong to a submission.
-func (r *Report) removeFormerStudents() error {
+func (r *classReport) removeFormerStudents() error {
 	slugs, err := studentFolders(r.Out)
 	for _, slug := range slugs {
-		if r.Disclosed[slug] != nil {
+		if r.graded[slug] != nil {
 			continue
 		}
 		folder := filepath.Join("students", slug)
@@ -45,7 +45,7 @@ func (r *Report) removeFormerStudents() error {
 			ours = []string{"."}
 		}
 		for _, name := range ours {
-			err = errors.Join(err, r.remove(filepath.Join(folder, name)))
+			r.change.Delete(filepath.Join(folder, name))
 		}
 	}
 	return err

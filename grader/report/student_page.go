@@ -13,6 +13,7 @@ import (
 
 	"distlabs/grader/internal/format"
 	"distlabs/grader/marks"
+	"distlabs/grader/review"
 	"distlabs/labrpc/simtest"
 )
 
@@ -143,7 +144,7 @@ func (v gradeView) Explanations() []*explanation {
 func (v gradeView) Decided() (tests []testView) {
 	for _, part := range v.Parts {
 		for _, t := range part.Tests {
-			if t.ByHand != nil {
+			if t.Overridden != nil {
 				tests = append(tests, v.test(part, t))
 			}
 		}
@@ -188,7 +189,7 @@ func (v testView) Override() string {
 	if !v.Page.Staff || v.Prefix != "" || v.Points >= v.Max {
 		return ""
 	}
-	return v.Page.Report.OverrideTest(v.Page.Grade, v.Test, strconv.Itoa(v.Max))
+	return review.Commands{Out: v.Page.Report.Out}.OverrideTest(v.Page.Grade, v.Test, strconv.Itoa(v.Max))
 }
 
 // comesFirst reports whether the page shows a test among the failures. It does not show there what fails only because
@@ -250,7 +251,7 @@ func (v gradeView) Fold(part marks.PartScore) fold {
 // outcomeOf returns the words that follow "2 tests" in the summary of a fold.
 func outcomeOf(t marks.TestScore) string {
 	switch {
-	case t.Held:
+	case t.Undisclosed:
 		return "hidden until the deadline"
 	case t.OnlyRaced():
 		return "passed with a data race"

@@ -13,7 +13,6 @@ import (
 
 	"distlabs/grader/internal/disk"
 	"distlabs/grader/marks"
-	"distlabs/grader/review/record"
 	"distlabs/labrpc/trace"
 )
 
@@ -102,7 +101,7 @@ func (r *Report) shareTrace(shown *marks.Grade, command, name, staffs, student s
 		return err
 	}
 	text := withCommand(useOwnDrawing(old, name), command)
-	redacted := r.Policy().WithoutSeeds(record.Redact(shown, text))
+	redacted := r.Policy().WithoutSeeds(Redact(shown, text))
 	if err := disk.ReplaceUnsynced(students, redacted); err != nil {
 		return err
 	}

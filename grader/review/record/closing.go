@@ -34,7 +34,7 @@ func (r *Record) Closings(late marks.Late) (all Closings) {
 	for _, s := range r.Students {
 		add(s.Name, calendar.Or(r.Submissions[s.Submission].Deadline.At, s.Deadline.At))
 	}
-	for _, e := range r.Doubts.Extensions {
+	for _, e := range r.Unsettled.Extensions {
 		add(e.Student, e.Until)
 	}
 	slices.SortStableFunc(all, func(a, b Closing) int { return a.At.Compare(b.At) })
@@ -57,4 +57,9 @@ func (all Closings) OpenAt(now time.Time) string {
 		text += fmt.Sprintf(" (with the %s for %s)", format.Plural(len(extended), "extension"), format.Plain(strings.Join(extended, "; ")))
 	}
 	return text
+}
+
+// IsOpenAt reports whether anybody could still submit at a time. It is false for the zero time.
+func (r *Record) IsOpenAt(late marks.Late, at time.Time) bool {
+	return !at.IsZero() && r.Closings(late).OpenAt(at) != ""
 }

@@ -14,7 +14,7 @@ import (
 // One column or title can make many rows of the extensions file unclear, but the staff are asked about it only once.
 
 // conditions returns each unclear column and title, without a cell.
-func (d Doubts) conditions() (all []sheet.Condition) {
+func (d Unsettled) conditions() (all []sheet.Condition) {
 	for _, e := range d.Extensions {
 		for _, c := range e.Conditions {
 			if c = sourceOf(c); !slices.Contains(all, c) {
@@ -35,7 +35,7 @@ func sourceOf(c sheet.Condition) sheet.Condition {
 }
 
 // DescribeConditions returns a message for each unclear column and title.
-func (d Doubts) DescribeConditions() (messages []string) {
+func (d Unsettled) DescribeConditions() (messages []string) {
 	for _, c := range d.conditions() {
 		var text string
 		switch values, rows := d.valuesOf(c); c.Kind {
@@ -63,7 +63,7 @@ func (d Doubts) DescribeConditions() (messages []string) {
 }
 
 // valuesOf lists a column's unclear values with their lines, and counts the affected rows.
-func (d Doubts) valuesOf(column sheet.Condition) (list string, rows int) {
+func (d Unsettled) valuesOf(column sheet.Condition) (list string, rows int) {
 	var values []string
 	lines := make(map[string][]string) // by value
 	for _, e := range d.Extensions {
@@ -87,7 +87,7 @@ func (d Doubts) valuesOf(column sheet.Condition) (list string, rows int) {
 }
 
 // AdviceOnConditions describes the one edit that settles all unclear columns and titles.
-func (d Doubts) AdviceOnConditions() string {
+func (d Unsettled) AdviceOnConditions() string {
 	names := make(map[sheet.ConditionKind][]string)
 	var main string
 	for _, c := range d.conditions() {
@@ -130,7 +130,7 @@ func (d Doubts) AdviceOnConditions() string {
 }
 
 // adviceOnRows says how to remove the extensions that don't count.
-func (d Doubts) adviceOnRows() []string {
+func (d Unsettled) adviceOnRows() []string {
 	steps := []string{"Delete the rows that don't count, such as refused requests and extensions for other labs"}
 	mayBeRevoked := func(e Extension) bool {
 		return slices.ContainsFunc(e.Conditions, func(c sheet.Condition) bool { return c.OtherLine != 0 })

@@ -51,7 +51,7 @@ func (r *Record) finalOf(g *marks.Grade, was *Final) *Final {
 	hasSameFiles := was != nil && was.resultOfFiles(g, f.Files) == g
 	g.EachTest(func(t marks.TestScore) {
 		share := shareOf(t)
-		if hasSameFiles && t.ByHand != nil && share < was.shareOf(t.Test) {
+		if hasSameFiles && t.Overridden != nil && share < was.shareOf(t.Test) {
 			share = was.shareOf(t.Test)
 			if was.isAbove(g) {
 				f.Points, f.Max = was.Points, was.Max
@@ -85,11 +85,7 @@ const wholeShare = 1000
 
 // shareOf returns the thousandths of its points that a test earned in its runs, before any override.
 func shareOf(t marks.TestScore) int {
-	if was := t.ByHand; was != nil {
-		t.Points = was.Was
-		t.Max += was.LeftOut
-	}
-	if t.Max == 0 {
+	if t = t.AsRun(); t.Max == 0 {
 		return wholeShare
 	}
 	return wholeShare * max(0, t.Points-t.RaceCost) / t.Max
@@ -122,8 +118,8 @@ func (r *Record) fellWithDeadline(was *Final, lab *marks.Lab, g *marks.Grade) bo
 	if !isEarlier || !was.isAbove(g) || now.Setup.IsZero() || g.Lateness == nil {
 		return false
 	}
-	before := lab.Late.Lateness(marks.Timing{At: submittedAt(g), Deadline: was.Deadline})
-	return before.Cost < g.Lateness.Cost || now.ByDeadline && now.contents() != was.Files
+	before := lab.Late.Charge(marks.Timing{At: g.Timing().At, Deadline: was.Deadline})
+	return before.Compare(g.Charge()) > 0 || now.ByDeadline && now.contents() != was.Files
 }
 
 // carryFinals gives each student the last final grade from an earlier record. A student who has none shares a partner's.
@@ -197,7 +193,7 @@ func (f *Final) resultOfFiles(g *marks.Grade, files string) *marks.Grade {
 func (f *Final) lostTests(g *marks.Grade, withSkipped bool) (tests []string) {
 	g.EachTest(func(t marks.TestScore) {
 		hasLost := t.Verdict == marks.Fail || withSkipped && t.Verdict == marks.Skipped
-		if t.ByHand == nil && hasLost && shareOf(t) < f.shareOf(t.Test) {
+		if t.Overridden == nil && hasLost && shareOf(t) < f.shareOf(t.Test) {
 			tests = append(tests, t.Test)
 		}
 	})

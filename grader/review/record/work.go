@@ -1,9 +1,7 @@
 package record
 
 import (
-	"regexp"
 	"slices"
-	"strconv"
 	"time"
 
 	"distlabs/grader/commits"
@@ -35,7 +33,7 @@ func workOf(g *marks.Grade, b Basis) *Work {
 		Submission: b.Submission,
 		Files:      b.Files,
 		Commit:     g.Commit,
-		At:         submittedAt(g),
+		At:         g.Timing().At,
 	}
 	for _, part := range g.Parts {
 		if part.Points > 0 && !isBlank(g, part) {
@@ -47,14 +45,6 @@ func workOf(g *marks.Grade, b Basis) *Work {
 		return nil
 	}
 	return w
-}
-
-// submittedAt returns the time of the graded files, or zero if it is not known.
-func submittedAt(g *marks.Grade) (at time.Time) {
-	if g.Lateness != nil {
-		at, _ = time.Parse(time.RFC3339, g.Lateness.HandedIn)
-	}
-	return at
 }
 
 // isBlank reports whether a part's code is missing, or is the same as the stubs. Code with errors is not blank.
@@ -145,33 +135,3 @@ func (r *Record) isChosenByStaff(was *Student, now Basis, g *marks.Grade) bool {
 	hasNewSettings := was.Basis.LateRule != now.LateRule || was.Basis.Listed != now.Listed
 	return now.ByCommitFlag || isRematched || isSelected && hasNewSettings && otherFiles(was.Basis, now)
 }
-
-// restoreWork sets [Student.Work] in a record from a version that didn't store it. rows holds the rows of grades.csv.
-func (r *Record) restoreWork(rows []oldRow) {
-	if len(rows) != len(r.Students) {
-		return
-	}
-	for i, s := range r.Students {
-		_, isCurrent := rows[i]["final_points"]
-		if isCurrent || s.Work != nil || s.Submission == "" || rows[i].number("points") != s.Basis.Points {
-			continue
-		}
-		w := &Work{
-			Points:     s.Basis.Points,
-			Parts:      make(map[string]int),
-			Submission: s.Basis.Submission,
-			Files:      s.Basis.Files,
-			At:         r.Submissions[s.Submission].At,
-		}
-		for heading, cell := range rows[i] {
-			if points, _ := strconv.Atoi(cell); points > 0 && partName.MatchString(heading) {
-				w.Parts[heading] = points
-			}
-		}
-		if len(w.Parts) > 0 {
-			s.Work = w
-		}
-	}
-}
-
-var partName = regexp.MustCompile(`^[0-9]+[A-Z]$`)

@@ -7,8 +7,8 @@ import (
 	"distlabs/grader/people"
 )
 
-// Doubts holds what a grading couldn't settle about its inputs. Package review works out which grades that holds.
-type Doubts struct {
+// Unsettled holds what a grading couldn't settle about its inputs. Package review works out which grades that holds.
+type Unsettled struct {
 	// Decisions holds the individual decisions that may be from another class, by their [OverrideKey] or
 	// [CorrectionKey]. Each value lists the students for whom the decision was made, and is empty if they are unknown.
 	Decisions map[string][]people.Person `json:"decisions,omitempty"`
@@ -62,13 +62,13 @@ func (r *Record) AuthorsOf(submission string) []people.Person {
 // IsInherited reports whether a decision is in doubt, and none of the submission's present authors is known to be a
 // student for whom it was made.
 func (r *Record) IsInherited(decisionKey, submission string) bool {
-	madeFor, isInDoubt := r.Doubts.Decisions[decisionKey]
+	madeFor, isInDoubt := r.Unsettled.Decisions[decisionKey]
 	wasMeant := func(p people.Person) bool { return slices.ContainsFunc(madeFor, p.Is) }
 	return isInDoubt && !slices.ContainsFunc(r.AuthorsOf(submission), wasMeant)
 }
 
 // forget removes a student's name. The doubts about the student's decisions remain.
-func (d *Doubts) forget(student people.Person, submission string) {
+func (d *Unsettled) forget(student people.Person, submission string) {
 	d.Extensions = slices.DeleteFunc(slices.Clone(d.Extensions), func(e Extension) bool {
 		hasOneStudent := e.Only != nil && !e.IsAwaited && len(e.Only.Submissions)+len(e.Only.Absent) == 1
 		return hasOneStudent && (slices.Contains(e.Only.Submissions, submission) || slices.ContainsFunc(e.Only.Absent, student.Is))
