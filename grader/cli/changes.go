@@ -16,6 +16,7 @@ import (
 	"distlabs/grader/release"
 	"distlabs/grader/release/changes"
 	"distlabs/grader/runner"
+	"distlabs/grader/term"
 )
 
 type changesCommand struct {
@@ -48,7 +49,7 @@ func (c *changesCommand) Run(ctx context.Context, course *runner.Course) error {
 
 // print prints the differences in the labs dirs, or in all labs in use if dirs is nil.
 func (c *changesCommand) print(ctx context.Context, course *runner.Course, dirs []string) error {
-	if err := awaitChanges(ctx, reportFolders()...); err != nil {
+	if err := awaitChanges(ctx, term.Folders()...); err != nil {
 		return err
 	}
 	repo := &release.Repository{Dir: course.Root}
@@ -167,7 +168,7 @@ func lastClosing(stated *settings.Course, graded *marks.Lab) time.Time {
 // regradeCommandLine returns the command that regrades the lab's newest report in the folder out. If there is
 // no such report, the command contains placeholders.
 func regradeCommandLine(lab string) string {
-	newest := newestReport(func(state *grading.State) bool { return state.Lab == lab })
+	newest := term.NewestFolder(func(state *grading.State) bool { return state.Lab == lab })
 	placeholders := format.Grader() + " regrade REPORT NEW_FOLDER"
 	if newest == "" {
 		return placeholders

@@ -3,8 +3,8 @@ package cli
 import (
 	"context"
 
-	"distlabs/grader/grading/forget"
 	"distlabs/grader/runner"
+	"distlabs/grader/term/forget"
 )
 
 type forgetCommand struct {

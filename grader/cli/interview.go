@@ -19,6 +19,7 @@ import (
 	"distlabs/grader/people"
 	"distlabs/grader/review/record"
 	"distlabs/grader/runner"
+	"distlabs/grader/term"
 )
 
 type interviewCommand struct {
@@ -114,12 +115,12 @@ func (k *interviewCommand) Run(ctx context.Context, program *Program, course *ru
 // useGradedCommits selects the commit that counted in each repository, unless the command line selects another. If the
 // parts were graded separately, it follows the report on the last part.
 func useGradedCommits(ctx context.Context, lab *marks.Lab, sources []intake.Source) error {
-	if err := awaitChanges(ctx, reportFolders()...); err != nil {
+	if err := awaitChanges(ctx, term.Folders()...); err != nil {
 		return err
 	}
 	out := ""
 	for _, part := range lab.Parts {
-		out = cmp.Or(newestReport(func(state *grading.State) bool {
+		out = cmp.Or(term.NewestFolder(func(state *grading.State) bool {
 			return state.Lab == lab.Dir && (state.Parts == nil || slices.Contains(state.Parts, part.Name))
 		}), out)
 	}

@@ -16,6 +16,7 @@ import (
 	"distlabs/grader/review/doubt"
 	"distlabs/grader/review/record"
 	"distlabs/grader/runner"
+	"distlabs/grader/term"
 )
 
 type overrideCommand struct {
@@ -87,7 +88,7 @@ func (o *overrideCommand) query() reportQuery {
 		if !o.isForAll {
 			all = preferReports(all, reportQuery{student: o.Student}.fits)
 		}
-		return preferReports(all, func(s *grading.Stored) bool { return !isSampleReport(s.State) })
+		return preferReports(all, func(s *grading.Stored) bool { return !term.IsSample(s.State) })
 	}
 	query.applies = o.applies
 	query.isFinal = o.Replace || o.Zeros != ""

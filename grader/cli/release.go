@@ -71,7 +71,7 @@ func (r *releaseCommand) Run(ctx context.Context, course *runner.Course) error {
 	}
 	for _, dir := range made.Solutions() {
 		isOnBranch := r.Branch != "" && repo.HasReleased(ctx, r.Branch, "reference/"+dir)
-		if err := checkClosed(course, dir, isOnBranch, time.Now()); err != nil {
+		if err := checkClosed(ctx, course, dir, isOnBranch, time.Now()); err != nil {
 			return err
 		}
 	}

@@ -4,13 +4,11 @@ import (
 	"context"
 	"fmt"
 	"os"
-	"path/filepath"
 	"strings"
 	"time"
 
 	"distlabs/grader/grading"
 	"distlabs/grader/intake"
-	"distlabs/grader/internal/disk"
 	"distlabs/grader/internal/format"
 	"distlabs/grader/marks"
 	"distlabs/grader/marks/settings"
@@ -18,6 +16,7 @@ import (
 	"distlabs/grader/runner"
 	"distlabs/grader/runner/machine"
 	"distlabs/grader/sandbox"
+	"distlabs/grader/term"
 )
 
 // checkUnsolved returns an error if a release's stubs pass a public test that earns points, because they then contain
@@ -97,7 +96,7 @@ func passingTests(
 
 // checkClosed returns an error if course.yaml or a report shows that a lab still accepts work. If students already have
 // the lab's solution, it only objects to a deadline in the future, which means that a new term has begun.
-func checkClosed(course *runner.Course, dir string, isOnBranch bool, now time.Time) error {
+func checkClosed(ctx context.Context, course *runner.Course, dir string, isOnBranch bool, now time.Time) error {
 	deadline := course.Settings.Lab(dir).LastDeadline()
 	if isOnBranch {
 		if now.Before(deadline) {
@@ -119,24 +118,21 @@ func checkClosed(course *runner.Course, dir string, isOnBranch bool, now time.Ti
 	case now.Before(end):
 		return fmt.Errorf("%s students can submit until %s", refusal, format.Time(end))
 	}
-	for _, out := range reportFolders() {
-		state, err := grading.Read(out)
-		if err != nil && disk.Exists(filepath.Join(out, grading.StateFile)) {
-			return err
-		}
-		if err != nil || state.Lab != dir || isSampleReport(state) || disk.Exists(state.RegradedTo) {
-			continue
-		}
-		rec, err := grading.ReadRecord(course, out)
+	reports, err := term.OnLab(ctx, dir)
+	if err != nil {
+		return err
+	}
+	for _, state := range reports {
+		rec, err := grading.ReadRecord(course, state.Out)
 		if err != nil {
 			return err
 		}
-		closings, err := state.Closings(rec, lab.Late)
+		closings, err := term.Closings(state, rec, lab.Late)
 		if err != nil {
 			return fmt.Errorf("%s an extension may still be running: %w", refusal, err)
 		}
 		if who := closings.OpenAt(now); who != "" {
-			return fmt.Errorf("%s %s shows that %s", refusal, out, who)
+			return fmt.Errorf("%s %s shows that %s", refusal, state.Out, who)
 		}
 		if closings != nil && lab.Late.PerDay > 0 && lab.Late.Until == 0 { // without a late rule, the platform decides
 			return neverCloses

@@ -23,7 +23,7 @@ func TestSolutionsWaitForTheClosingTime(t *testing.T) {
 	check := func(yaml string, isOnBranch bool, today int) (err error) {
 		course.Settings, err = settings.Parse([]byte("zone: UTC\n"+yaml), course.Labs, course.SuiteNames)
 		require.NoError(t, err)
-		return checkClosed(course, "lab0-toy", isOnBranch, day(today))
+		return checkClosed(t.Context(), course, "lab0-toy", isOnBranch, day(today))
 	}
 	const due, closes = "labs: {lab0-toy: {deadline: 2030-03-10}}\n", "late: {per_day: 1, until: 7 days}\n"
 	require.NoError(t, check("", false, 1))

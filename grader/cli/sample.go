@@ -7,13 +7,13 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"strings"
 
 	"distlabs/grader/internal/disk"
 	"distlabs/grader/internal/locate"
 	"distlabs/grader/labcheck/recipe"
 	"distlabs/grader/marks"
 	"distlabs/grader/runner"
+	"distlabs/grader/term"
 )
 
 // sampleMarker is the file that identifies the folder of a sample class.
@@ -90,15 +90,9 @@ func (s *sampleCommand) checkReplaceable(course *runner.Course, lab *marks.Lab, 
 func isSampleClass(paths []string) bool {
 	isMarked := func(dir string) bool { return disk.Exists(filepath.Join(dir, sampleMarker)) }
 	for _, path := range paths {
-		if !isFromMakeGrade(path) && !isMarked(path) && !isMarked(filepath.Join(path, "..")) {
+		if !term.IsFromMakeGrade(path) && !isMarked(path) && !isMarked(filepath.Join(path, "..")) {
 			return false
 		}
 	}
 	return len(paths) > 0
-}
-
-// isFromMakeGrade reports whether a path is in the folder for make grade's classes. Older versions didn't mark these
-// classes or their reports.
-func isFromMakeGrade(path string) bool {
-	return strings.Contains("/"+filepath.ToSlash(path), "/out/_class/")
 }

@@ -18,6 +18,7 @@ import (
 	"distlabs/grader/marks"
 	"distlabs/grader/review/record"
 	"distlabs/grader/runner"
+	"distlabs/grader/term"
 )
 
 // A similarCommand prepares submissions for a plagiarism checker. The checker
@@ -59,7 +60,7 @@ func (s *similarCommand) Run(ctx context.Context, course *runner.Course) error {
 	if err != nil {
 		return err
 	}
-	if err := awaitChanges(ctx, append(reportFolders(), s.Report)...); err != nil {
+	if err := awaitChanges(ctx, append(term.Folders(), s.Report)...); err != nil {
 		return err
 	}
 	versions, err := s.gradedVersions(course, lab, sources)
@@ -88,12 +89,12 @@ func (s *similarCommand) Run(ctx context.Context, course *runner.Course) error {
 func (s *similarCommand) gradedVersions(c *runner.Course, lab *marks.Lab, sources []intake.Source) ([][]intake.Source, error) {
 	reports := []string{s.Report}
 	if s.Report == "" {
-		all, err := openReports(c)
+		all, err := term.OpenAll(c)
 		if err != nil {
 			return nil, err
 		}
 		onLab := slices.DeleteFunc(all, func(r *grading.Stored) bool { return r.Lab.Dir != lab.Dir })
-		reports = foldersOf(withoutSuperseded(onLab))
+		reports = foldersOf(term.WithoutSuperseded(onLab))
 	}
 	versions := make([][]intake.Source, len(sources))
 	for _, out := range reports {

@@ -32,8 +32,8 @@ func (o Options) arguments() []string {
 	return all
 }
 
-// gradeCommand returns the command that repeats the grading.
-func (o Options) gradeCommand() string {
+// GradeCommand returns the command that repeats the grading.
+func (o Options) GradeCommand() string {
 	command := " grade "
 	if o.DB.IsZero() && o.BatchFlags != nil {
 		command = " batch "
@@ -47,6 +47,9 @@ func (o Options) RegradeCommand(folder string) string {
 	folders := []string{format.ShellPath(o.Out), format.ShellPath(disk.Unused(folder))}
 	return format.Grader() + " regrade " + strings.Join(slices.Concat(o.ProgramFlags, folders), " ")
 }
+
+// NewFolder returns the folder that a printed command proposes for a regrade.
+func (o Options) NewFolder() string { return filepath.Clean(o.Out) + "-new" }
 
 // storedFlags returns the flags of a struct that a report stores and that differ from their defaults. Each flag is named
 // after its JSON key.

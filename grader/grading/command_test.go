@@ -33,7 +33,7 @@ func TestArgumentsRepeatAGrading(t *testing.T) {
 // A batch's runs are on its server, so grade would repeat all of them.
 func TestABatchIsRepeatedAsABatch(t *testing.T) {
 	o := Options{Lab: "lab0-toy", Out: "out", DB: "postgres://grader@localhost/runs", BatchFlags: []string{"-wait"}}
-	require.Contains(t, o.gradeCommand(), " batch -wait -lab lab0-toy -o out")
+	require.Contains(t, o.GradeCommand(), " batch -wait -lab lab0-toy -o out")
 	o.DB = "runs.db" // after regrade -db
-	require.Contains(t, o.gradeCommand(), " grade -lab lab0-toy -db runs.db -o out")
+	require.Contains(t, o.GradeCommand(), " grade -lab lab0-toy -db runs.db -o out")
 }

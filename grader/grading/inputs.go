@@ -86,9 +86,9 @@ func hadExtensions(out string) bool {
 	return slices.ContainsFunc(rec.Students, isFromFile) || slices.ContainsFunc(rec.Unsettled.Extensions, isInFile)
 }
 
-// withCopies returns the options with the copies in a report in the place of the lists. It replaces the roster only if
+// WithCopies returns the options with the copies in a report in the place of the lists. It replaces the roster only if
 // roster is true. found is false if the report is from an earlier version.
-func (o Options) withCopies(out string, roster bool) (_ Options, found bool) {
+func (o Options) WithCopies(out string, roster bool) (_ Options, found bool) {
 	dir := filepath.Join(out, Lists)
 	if out == "" || !disk.Exists(dir) {
 		return o, false
@@ -168,7 +168,7 @@ func (c *Class) ignoreNewClones() {
 		if !h.IsRepository() {
 			return false
 		}
-		if !(neighbour{record: &c.earlier}).has(h) {
+		if !(Neighbour{Record: &c.earlier}).has(h) {
 			c.leftOut = append(c.leftOut, h.Where()+", because it was added after the last grading")
 			c.ignoresClones = true
 			return true

@@ -1,7 +1,6 @@
 package grading
 
 import (
-	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
@@ -18,23 +17,9 @@ import (
 // Only grade applies the extensions file. The commands that make a report's grades final for good, or publish its
 // solution, compare the file with the report's copy, so that a row that was entered afterwards isn't lost.
 
-// Closings is like [record.Record.Closings], but includes the extensions that were entered after the grading.
-func (k *State) Closings(rec *record.Record, late marks.Late) (record.Closings, error) {
-	rows := k.newExtensions(rec)
-	if rows == nil {
-		return rec.Closings(late), nil
-	}
-	if rows[0].Problem != "" {
-		return nil, fmt.Errorf("%s: %s", k.Out, rows[0])
-	}
-	rec = rec.Clone()
-	rec.Unsettled.Extensions = slices.Concat(rec.Unsettled.Extensions, rows)
-	return rec.Closings(late), nil
-}
-
-// newExtensions returns what the report's extensions file grants now, but didn't at the grading. It returns nil if the
+// NewExtensions returns what the report's extensions file grants now, but didn't at the grading. It returns nil if the
 // file is gone, and one row with a problem if it can't be read. rec is the report's record, and may be nil.
-func (k *State) newExtensions(rec *record.Record) (rows []record.Extension) {
+func (k *State) NewExtensions(rec *record.Record) (rows []record.Extension) {
 	copied := filepath.Join(k.Out, Lists, extensionsCopy)
 	if info, err := os.Stat(k.Extensions); err != nil || !info.Mode().IsRegular() || rec == nil || !disk.Exists(copied) {
 		return nil

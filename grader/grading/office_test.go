@@ -39,7 +39,7 @@ func newOffice(t *testing.T, files ...string) *office {
 
 // gradeClass grades all submissions with -complete. The roster and the deadline may be "".
 func (o *office) gradeClass(roster, due string) *Class {
-	options := Options{Lab: o.lab.Dir, Runs: 1, Jobs: 1, Out: o.out, Complete: true}
+	options := Options{Lab: o.lab.Dir, Runs: 1, Jobs: 1, Out: o.out, Complete: true, Neighbours: Term.Neighbours}
 	options.Paths = []string{filepath.Join(o.dir, "export")}
 	options.Dates = deadline.Dates{Deadline: due, Zone: "Europe/Berlin"}
 	if roster != "" {
@@ -88,7 +88,7 @@ func (o *office) confirm(student string) {
 }
 
 func (o *office) standings() []review.Standing {
-	_, all, err := o.open(false).Standings()
+	all, err := Term.Standings(o.course, o.open(false))
 	require.NoError(o, err)
 	return all
 }

@@ -242,6 +242,7 @@ func (c *gitClass) grade() []int {
 	o.Dates = deadline.Dates{Deadline: c.deadline().Format(time.RFC3339), Zone: "UTC"}
 	lab, err := o.GradedLab(c.course)
 	require.NoError(c, err)
+	o.Neighbours = Term.Neighbours
 	class, err := Find(c.Context(), c.course, lab, o, withoutSandbox)
 	require.NoError(c, err)
 	pages, err := class.newReport()
@@ -284,7 +285,7 @@ func (c *gitClass) stored() *Stored {
 }
 
 func (c *gitClass) finalPoints() (points []int) {
-	_, all, err := c.stored().Standings()
+	all, err := Term.Standings(c.course, c.stored())
 	require.NoError(c, err)
 	for _, s := range c.students {
 		standing := all[slices.IndexFunc(all, func(row review.Standing) bool { return row.Person.Login == s.login })]

@@ -89,7 +89,7 @@ func storedCode(out string, g *marks.Grade) string {
 // settleColumn checks that -column names an assignment. Without the flag, the report keeps its earlier column.
 func (c *Class) settleColumn() error {
 	if c.Column == "" {
-		if state, err := read(c.Out); err == nil && c.isSameAssignment(state) && c.succession != newTerm {
+		if state, err := read(c.Out); err == nil && c.IsSameAssignment(state) && c.succession != newTerm {
 			c.Column = state.Column
 		}
 		return nil
@@ -208,10 +208,15 @@ func (c *Class) isRenamed(i int, id string, authors []people.Person) bool {
 
 // UseRoster adds a roster to the report, for example a new grading worksheet of Moodle. See [record.Record.Add].
 func (s *Stored) UseRoster(file string) error {
-	roster, rec, err := s.readRoster(file)
+	roster, err := record.ReadRoster(file)
 	if err != nil {
 		return err
 	}
+	rec, err := ReadRecord(s.course, s.Out)
+	if err != nil {
+		return err
+	}
+	rec = cmp.Or(rec, new(record.Record))
 	rows := roster.List().Rows
 	m := record.MatchingOf(roster, s.Grades)
 	isKnown := func(student *record.Student) bool { return student != nil }
@@ -227,43 +232,4 @@ func (s *Stored) UseRoster(file string) error {
 	}
 	s.addedRoster = roster
 	return nil
-}
-
-// UseClassList is like UseRoster for a roster that may belong to another lab. If it is a grading worksheet of another
-// assignment, only its students count. It can be called with several files. The class is then the last file that is no
-// worksheet, or else the first file.
-func (s *Stored) UseClassList(file string) error {
-	roster, rec, err := s.readRoster(file)
-	if err != nil {
-		return err
-	}
-	list := roster.List()
-	if s.addedRoster == nil || list.Worksheet == nil {
-		s.addedRoster = roster
-	}
-	if same, other := rec.SameAssignment(list.Rows); list.Worksheet == nil || same > other {
-		isWorksheet := func(r *record.Roster) bool { return r.List().Worksheet != nil }
-		if isWorksheet(roster) && slices.ContainsFunc(s.gradebooks, isWorksheet) {
-			return fmt.Errorf("%s is a second worksheet for the same assignment: pass only the newest one", file)
-		}
-		s.gradebooks = append(s.gradebooks, roster)
-	} else {
-		list.Worksheet = nil
-		list.Times = false
-		for i, row := range list.Rows {
-			row.Moodle = ""
-			list.Rows[i] = people.Row{Person: row.Person, Who: row.Who, HandIn: row.HandIn, Line: row.Line}
-		}
-	}
-	return nil
-}
-
-// readRoster reads a roster, and the record of the report.
-func (s *Stored) readRoster(file string) (*record.Roster, *record.Record, error) {
-	roster, err := record.ReadRoster(file)
-	if err != nil {
-		return nil, nil, err
-	}
-	rec, err := ReadRecord(s.course, s.Out)
-	return roster, cmp.Or(rec, new(record.Record)), err
 }

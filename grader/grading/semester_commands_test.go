@@ -99,6 +99,7 @@ func (s *semester) gradeExport(complete bool) {
 // gradeWith takes the steps of Class.Grade, with score in place of the runs.
 func (s *semester) gradeWith(o Options) {
 	noSandbox := func(context.Context) (sandbox.Sandbox, error) { return nil, nil }
+	o.Neighbours = Term.Neighbours
 	c, err := Find(s.Context(), s.course, s.lab, o, noSandbox)
 	require.NoError(s, err)
 	for _, p := range s.pupils {

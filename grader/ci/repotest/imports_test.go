@@ -24,8 +24,9 @@ var levels = map[string]int{
 	"interview": 6,
 	"labcheck":  6,
 	"release":   6,
-	"ci":        7,
-	"cli":       7,
+	"term":      7,
+	"ci":        8,
+	"cli":       8,
 }
 
 // whyNotImport returns the rule that forbids an import, or "". The paths are relative to the module.

@@ -48,7 +48,7 @@ var lists = map[string][]Kind{
 	"warnAboutCourse":       {StatedPoints},
 	"aboutGaps":             {MissingFetches},
 	"aboutUncovered":        {Doubt, OtherUpload},
-	"GradebookWarnings":     {GradesByHand, GradesByHand, GradesByHand},
+	"gradebookWarnings":     {GradesByHand, GradesByHand, GradesByHand},
 	"readList":              {RepositoryList, Encoding},
 	"ignoreNewClones":       {LeftOut},
 	"withoutReplaced":       {RepositoryList},

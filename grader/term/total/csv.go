@@ -9,6 +9,7 @@ import (
 	"strconv"
 
 	"distlabs/grader/internal/format"
+	"distlabs/grader/term"
 )
 
 // identifiers are the headings of the columns that identify a student, besides the first column.
@@ -16,14 +17,14 @@ var identifiers = []string{"name", "sid", "login", "email", "canvas_id"}
 
 // Write writes the rows as CSV. The cell of a value that is not known is empty. The columns with identifiers use the
 // same headings as a roster. The added columns come last.
-func Write(w io.Writer, labs []Lab, rows []*Row, added Added) error {
+func Write(w io.Writer, labs []term.Lab, rows []*Row, added Added) error {
 	head := []string{"student", "percent"}
 	for _, lab := range labs {
 		head = append(head, lab.Dir, lab.Dir+" max")
 	}
 	table := [][]string{slices.Concat(head, []string{"notes"}, identifiers)}
 	for _, row := range rows {
-		cells := []string{format.Cell(row.Student), ""}
+		cells := []string{format.Cell(row.Name), ""}
 		if row.Grade != nil {
 			cells[1] = strconv.FormatFloat(*row.Grade, 'f', 2, 64)
 		}

@@ -6,16 +6,19 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"distlabs/grader/marks"
 	"distlabs/grader/people"
 	"distlabs/grader/review"
+	"distlabs/grader/term"
 )
 
 // gradesOf returns the beginning of each row for two labs with 10 points: the student, the grade, and the points.
 func gradesOf(t *testing.T, o Options, first, second []review.Standing) (rows []string) {
 	t.Helper()
-	labs := []Lab{
-		{Dir: "lab1", Share: 75, Reports: []Report{{Dir: "one", Max: 10, Students: first}}},
-		{Dir: "lab2", Share: 25, Reports: []Report{{Dir: "two", Max: 10, Students: second}}},
+	lab := &marks.Lab{Parts: []marks.Part{{Tests: []marks.Test{{Points: 10}}}}}
+	labs := []term.Lab{
+		{Dir: "lab1", Share: 75, Reports: []*term.Report{{Dir: "one", Lab: lab, Students: first}}},
+		{Dir: "lab2", Share: 25, Reports: []*term.Report{{Dir: "two", Lab: lab, Students: second}}},
 	}
 	var text strings.Builder
 	require.NoError(t, Write(&text, labs, Rows(labs, o), Added{}))

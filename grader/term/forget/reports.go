@@ -22,6 +22,7 @@ import (
 	"distlabs/grader/report"
 	"distlabs/grader/review/record"
 	"distlabs/grader/runner"
+	"distlabs/grader/term"
 )
 
 // A storedReport is a finished or unfinished report, with the student's results in it.
@@ -50,7 +51,8 @@ func (r *storedReport) hasStudent() bool { return r.grade != nil || r.listed }
 
 func (r *storedReport) isDraft() bool { return filepath.Base(r.dir) == grading.Draft }
 
-// reportsBelow returns the reports in a folder and below it, and all other files and folders.
+// reportsBelow returns the reports in a folder and below it, and all other files and folders. Unlike
+// [term.Folders], it searches at every depth and follows no link, because its results are erased.
 func reportsBelow(ctx context.Context, dir string) (reports []*storedReport, rest []string, err error) {
 	ours := []string{"staff", "students", record.CorrectedFolder, record.BeforeFolder}
 	err = filepath.WalkDir(dir, func(path string, e fs.DirEntry, err error) error {
@@ -66,15 +68,12 @@ func reportsBelow(ctx context.Context, dir string) (reports []*storedReport, res
 			if slices.Contains(ours, e.Name()) && slices.ContainsFunc(reports, isParent) {
 				return fs.SkipDir
 			}
-			if err := grading.Restore(ctx, path); err != nil {
-				return err
-			}
-			state, err := grading.Read(path)
-			if err != nil && disk.Exists(filepath.Join(path, grading.StateFile)) {
+			state, err := term.Finished(ctx, path)
+			if err != nil {
 				return err
 			}
 			grades, _ := fs.Glob(os.DirFS(path), "staff/*/"+record.GradeFile)
-			if err == nil {
+			if state != nil {
 				reports = append(reports, &storedReport{dir: path, state: state, sources: slices.Clone(state.Paths)})
 			} else if len(grades) > 0 {
 				reports = append(reports, &storedReport{dir: path})

@@ -12,30 +12,8 @@ import (
 	"strings"
 
 	"distlabs/grader/people"
-	"distlabs/grader/review"
+	"distlabs/grader/term"
 )
-
-// A Report holds the results of some or all parts of a lab.
-type Report struct {
-	Dir      string // its folder
-	Max      int    // without bonus points
-	Students []review.Standing
-}
-
-// A Lab holds the reports of a lab. No two of them cover the same part.
-type Lab struct {
-	Dir     string
-	Share   float64 // of the course grade, in percent
-	Reports []Report
-}
-
-// Max returns the sum of the maximum points of the lab's reports, without bonus points.
-func (l *Lab) Max() (sum int) {
-	for _, r := range l.Reports {
-		sum += r.Max
-	}
-	return sum
-}
 
 // Options select how points count.
 type Options struct {
@@ -46,33 +24,25 @@ type Options struct {
 
 // A Row holds the results of a student.
 type Row struct {
-	Student string
-	Person  people.Person
-	Points  []*float64 // by lab; an element is nil if the points are not known or the student is excused
-	Grade   *float64   // in percent; nil unless all points are known
-	Notes   []string   // why points are not known, or are 0
-	Apart   bool       // the student is not on the roster
+	*term.Student
+	Points []*float64 // by lab; an element is nil if the points are not known or the student is excused
+	Grade  *float64   // in percent; nil unless all points are known
+	Notes  []string   // why points are not known, or are 0
+	Apart  bool       // the student is not on the roster
 
 	// AwaitsZero is true if the student certainly has no submission in a report, which only MissingIsZero counts as 0.
 	AwaitsZero bool
-
-	standings map[string]review.Standing // by the folder of the report
-
-	listed, onRoster, submitted bool // in any of the standings
 }
 
 // Rows returns a row for each student who is in any report, sorted by name. Students who are not on the roster
 // come last.
-func Rows(labs []Lab, o Options) []*Row {
+func Rows(labs []term.Lab, o Options) []*Row {
 	var rows []*Row
-	for _, lab := range labs {
-		for _, r := range lab.Reports {
-			rows = join(rows, r)
-		}
-	}
-	for _, row := range rows {
-		row.Apart = o.HasRoster && !row.onRoster
-		row.calculate(labs, rows, o)
+	all := term.Students(labs)
+	for _, student := range all {
+		row := &Row{Student: student, Apart: o.HasRoster && !student.IsOnRoster}
+		row.calculate(labs, all, o)
+		rows = append(rows, row)
 	}
 	slices.SortStableFunc(rows, func(a, b *Row) int {
 		if a.Apart != b.Apart {
@@ -81,7 +51,7 @@ func Rows(labs []Lab, o Options) []*Row {
 			}
 			return -1
 		}
-		return cmp.Compare(people.Fold(a.Student), people.Fold(b.Student))
+		return cmp.Compare(people.Fold(a.Name), people.Fold(b.Name))
 	})
 	return rows
 }
@@ -104,15 +74,15 @@ func (s score) percent(limit float64) float64 {
 	return of(s.points)
 }
 
-// calculate sets the points, the grade and the notes. rows holds the rows of all students.
-func (row *Row) calculate(labs []Lab, rows []*Row, o Options) {
+// calculate sets the points, the grade and the notes. all holds the term's students.
+func (row *Row) calculate(labs []term.Lab, all []*term.Student, o Options) {
 	if row.Apart {
 		row.Notes = append(row.Notes, "not on the roster")
 	}
 	known := !row.Apart
 	sum, shares := 0.0, 0.0
 	for _, lab := range labs {
-		s := row.scoreIn(&lab, rows, o)
+		s := row.scoreIn(&lab, all, o)
 		known = known && s.known
 		if !s.known || s.max == 0 {
 			row.Points = append(row.Points, nil)
@@ -128,16 +98,16 @@ func (row *Row) calculate(labs []Lab, rows []*Row, o Options) {
 }
 
 // scoreIn returns the points of a lab, and adds the notes about it.
-func (row *Row) scoreIn(lab *Lab, rows []*Row, o Options) score {
+func (row *Row) scoreIn(lab *term.Lab, all []*term.Student, o Options) score {
 	total := score{known: true}
 	for _, r := range lab.Reports {
 		note := func(text string) { row.Notes = append(row.Notes, fmt.Sprintf("%s (%s): %s", lab.Dir, r.Dir, text)) }
-		s, found := row.standings[r.Dir]
+		s, found := row.In(r)
 		if s.Excused {
 			note("excused, so it does not count")
 			continue
 		}
-		total.max += r.Max
+		total.max += r.Lab.Points()
 		switch {
 		case s.Open != "":
 			note(s.Open)
@@ -149,12 +119,11 @@ func (row *Row) scoreIn(lab *Lab, rows []*Row, o Options) score {
 				note(s.Note)
 			}
 		default:
-			doubt := row.doubt(rows, r.Dir)
-			switch {
-			case doubt != "":
-				note("no submission, but " + doubt)
+			switch possible := row.PossibleSubmission(r, all); {
+			case possible != "":
+				note("no submission, but " + possible)
 				total.known = false
-			case (o.MissingIsZero || r.Max == 0) && !row.Apart: // nobody has to submit bonus parts
+			case (o.MissingIsZero || r.Lab.Points() == 0) && !row.Apart: // nobody has to submit bonus parts
 				note("no submission, which counts as 0")
 			default:
 				note("no submission")
@@ -165,6 +134,9 @@ func (row *Row) scoreIn(lab *Lab, rows []*Row, o Options) score {
 	}
 	return total
 }
+
+// HasSubmitted reports whether the student is on the roster, and has a submission in any report.
+func (row *Row) HasSubmitted() bool { return !row.Apart && row.HasSubmission }
 
 // Note returns all notes as one line.
 func (row *Row) Note() string { return strings.Join(row.Notes, "; ") }

@@ -1,0 +1,54 @@
+package term
+
+import (
+	"distlabs/grader/grading"
+	"distlabs/grader/marks"
+	"distlabs/grader/review"
+	"distlabs/grader/runner"
+)
+
+// A Report holds the results of some or all parts of a lab, as they stand today.
+type Report struct {
+	Dir      string     // its folder
+	Lab      *marks.Lab // the parts as they were graded, even if labs.go has changed since
+	Students []review.Standing
+
+	// Renewal says how to update the report if it holds points because it is out of date, and is "" otherwise.
+	Renewal string
+
+	warnings []string // see Rosters.gradebookWarnings
+}
+
+// Assess returns each student's points in a stored report. Besides the report's own holds, it holds the points that may
+// no longer be current. It changes no file.
+func Assess(course *runner.Course, s *grading.Stored, rosters Rosters) (*Report, error) {
+	lab := s.Lab
+	if len(s.Grades) > 0 {
+		lab = s.Lab.Of(s.Grades[0])
+	}
+	past, err := grading.ReadPast(course, s.Out)
+	if err != nil {
+		return nil, err
+	}
+	rosters.addTo(past.Was, lab, s)
+	facts, err := s.FactsWith(lab, past, rosters.class)
+	if err != nil {
+		return nil, err
+	}
+	class := review.Assess(facts)
+	r := &Report{
+		Dir:      s.Out,
+		Lab:      class.Lab,
+		Students: class.Standings(s.NewExtensions(past.Was)),
+		warnings: rosters.gradebookWarnings(course, s, class.Unseen()),
+	}
+	hasChangedSettings := holdChangedSettings(course, s, r.Students)
+	r.Renewal = holdStale(course.Settings, s.State, r.Students, facts.At)
+	if r.Renewal == "" && hasChangedSettings {
+		r.Renewal = renewalForSettings(course, s)
+	}
+	return r, nil
+}
+
+// countsOurPoints reports whether a student's course grade would use the grader's points. Only those can be out of date.
+func countsOurPoints(s review.Standing) bool { return s.Open == "" && s.ByHand == nil && !s.Excused }
