@@ -46,11 +46,11 @@ func (b *batchCommand) Run(ctx context.Context, program *Program, course *runner
 	if works || b.Wait {
 		return b.grade(ctx, program, course)
 	}
-	c, err := b.findClass(ctx, program, course, false)
-	if c == nil || err != nil {
+	gr, err := b.findClass(ctx, program, course, false)
+	if gr == nil || err != nil {
 		return err
 	}
-	return errors.Join(enqueue(ctx, c), c.Preview.Err())
+	return errors.Join(enqueue(ctx, gr), gr.Preview.Err())
 }
 
 // lacksBatchDatabase reports whether the parser rejected a batch command that has no database.
@@ -97,9 +97,9 @@ func (b *batchCommand) flagsToRepeat() []string {
 }
 
 // enqueue adds the runs of submissions to the queue, and prints how to continue.
-func enqueue(ctx context.Context, c *grading.Class) error {
-	flag, note := addressFlag(string(c.DB)) // Enqueue removes the variable
-	q, err := c.Enqueue(ctx)
+func enqueue(ctx context.Context, gr *grading.Grading) error {
+	flag, note := addressFlag(string(gr.DB)) // Enqueue removes the variable
+	q, err := gr.Enqueue(ctx)
 	if q != nil {
 		for _, line := range q.Faults {
 			fmt.Println("broken:", format.Plain(line))
@@ -113,7 +113,7 @@ func enqueue(ctx context.Context, c *grading.Class) error {
 		return err
 	}
 	fmt.Printf("%d submissions, %d of them with nothing to run; %d runs are queued and %d were already done\n",
-		len(c.Sources), q.Nothing, q.Left, q.Made)
+		len(gr.Class.Entries), q.Nothing, q.Left, q.Made)
 	if note != "" {
 		fmt.Println(note)
 	}

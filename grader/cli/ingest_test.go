@@ -40,7 +40,7 @@ func TestExportsAreGraded(t *testing.T) {
 	all := gradeAll(t, gradingOf(t, course, 1), append([]intake.Source{damaged}, sources...)...)
 	require.Equal(t, marks.CauseIngest, all[0].Rejection.Cause)
 	require.Contains(t, all[0].Rejection.Text, "it is not a readable .zip")
-	require.NotZero(t, course.Date(damaged, lab).UnreadWork, "the download may be at fault")
+	require.NotZero(t, course.Inspect(damaged, lab).UnreadWork, "the download may be at fault")
 
 	grades := all[1:] // of the export
 	require.Equal(t, marks.Pass, grades[0].Verdict())

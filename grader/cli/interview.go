@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"distlabs/grader/grading"
+	"distlabs/grader/grading/class"
 	"distlabs/grader/intake"
 	"distlabs/grader/intake/deadline"
 	"distlabs/grader/internal/format"
@@ -55,22 +56,22 @@ func (k *interviewCommand) Run(ctx context.Context, program *Program, course *ru
 		options.Parts = append(options.Parts, part.Name)
 	}
 	options.UseSettings(course)
-	c, err := grading.Find(ctx, course, lab, options, k.box)
+	gr, err := grading.Find(ctx, course, lab, options, k.box)
 	if err != nil {
 		return err
 	}
-	if err := c.Preview.Summary(os.Stdout); err != nil || c.Preview.Unfit != nil {
-		return errors.Join(err, c.Preview.Unfit)
+	if err := gr.Preview.Summary(os.Stdout); err != nil || gr.Preview.Unfit != nil {
+		return errors.Join(err, gr.Preview.Unfit)
 	}
-	if err := useGradedCommits(ctx, lab, c.Sources); err != nil {
+	if err := useGradedCommits(ctx, lab, gr.Class.Entries); err != nil {
 		return err
 	}
-	found, names, err := k.selected(c)
+	entries, err := k.selected(gr.Class.Entries)
 	if err != nil {
 		return err
 	}
-	if c.Box != nil {
-		if err := course.Confine(ctx, c.Box, lab); err != nil {
+	if gr.Box != nil {
+		if err := course.Confine(ctx, gr.Box, lab); err != nil {
 			return err
 		}
 	}
@@ -92,28 +93,33 @@ func (k *interviewCommand) Run(ctx context.Context, program *Program, course *ru
 		Scratch:  scratch.path,
 		Progress: format.NewProgress(os.Stderr),
 	}
+	var found []intake.Source
+	for _, e := range entries {
+		found = append(found, e.Source)
+	}
 	sheets, err := questions.Sheets(ctx, found)
 	if err != nil {
 		return err
 	}
-	for i, members := range names {
-		for n := range members {
-			members[n] = people.Person{Name: members[n].Name} // students see the page, so omit the identifiers
+	for i, e := range entries {
+		var members []people.Person
+		for _, m := range e.Members {
+			members = append(members, people.Person{Name: m.Name}) // students see the page, so omit the identifiers
 		}
-		sheets[i].Name = record.NameOf(&marks.Grade{Student: found[i].Student, Roster: members})
+		sheets[i].Name = record.NameOf(&marks.Grade{Student: e.Source.Student, Roster: members})
 	}
-	pages := &interview.Pages{Lab: lab, Sheets: sheets, LeftOut: c.Preview.LeftOut}
+	pages := &interview.Pages{Lab: lab, Sheets: sheets, LeftOut: gr.Preview.LeftOut}
 	if err := pages.Write(k.Out); err != nil {
 		return err
 	}
 	fmt.Printf("questions for %d %s in %s: %s\n", len(sheets), format.Plural(len(sheets), "submission"),
 		format.Round(time.Since(begin)), filepath.Join(k.Out, "index.html"))
-	return c.Preview.Err()
+	return gr.Preview.Err()
 }
 
 // useGradedCommits selects the commit that counted in each repository, unless the command line selects another. If the
 // parts were graded separately, it follows the report on the last part.
-func useGradedCommits(ctx context.Context, lab *marks.Lab, sources []intake.Source) error {
+func useGradedCommits(ctx context.Context, lab *marks.Lab, entries []*class.Entry) error {
 	if err := awaitChanges(ctx, reportFolders()...); err != nil {
 		return err
 	}
@@ -131,10 +137,11 @@ func useGradedCommits(ctx context.Context, lab *marks.Lab, sources []intake.Sour
 		return err
 	}
 	n := 0
-	for i, h := range sources {
-		usesCheckout := h.Revision.Name == "" && h.Revision.Before.IsZero()
-		if path, err := filepath.Abs(h.Path); err == nil && commits[path] != "" && usesCheckout {
-			sources[i].Revision.Name = commits[path]
+	for _, e := range entries {
+		src := &e.Source
+		usesCheckout := src.Revision.Name == "" && src.Revision.Before.IsZero()
+		if path, err := filepath.Abs(src.Path); err == nil && commits[path] != "" && usesCheckout {
+			src.Revision.Name = commits[path]
 			n++
 		}
 	}
@@ -144,25 +151,24 @@ func useGradedCommits(ctx context.Context, lab *marks.Lab, sources []intake.Sour
 	return nil
 }
 
-// selected returns the submissions that -students names, or all by default, and the members of each.
-func (k *interviewCommand) selected(c *grading.Class) (some []intake.Source, members [][]people.Person, err error) {
+// selected returns the submissions that -students names, or all by default.
+func (k *interviewCommand) selected(all []*class.Entry) (some []*class.Entry, err error) {
 	if len(k.Students) == 0 {
-		return c.Sources, c.Members, nil
+		return all, nil
 	}
-	teams := intake.Teams(c.Sources)
-	for i := range teams {
-		teams[i] = teams[i].With(c.Members[i])
+	var teams []people.Team
+	for _, e := range all {
+		teams = append(teams, e.Source.Team().With(e.Members))
 	}
 	for _, student := range k.Students {
-		at := slices.IndexFunc(c.Sources, func(h intake.Source) bool { return h.Student == student })
+		at := slices.IndexFunc(all, func(e *class.Entry) bool { return e.Source.Student == student })
 		if found := people.Find(people.Row{Who: student}, teams); at < 0 && len(found) == 1 {
 			at = found[0]
 		}
 		if at < 0 {
-			return nil, nil, fmt.Errorf("there is no submission from %s", student)
+			return nil, fmt.Errorf("there is no submission from %s", student)
 		}
-		some = append(some, c.Sources[at])
-		members = append(members, c.Members[at])
+		some = append(some, all[at])
 	}
-	return some, members, nil
+	return some, nil
 }

@@ -14,35 +14,35 @@ import (
 )
 
 // announceAside says that the grading will move the existing report, and what becomes of its decisions.
-func announceAside(c *grading.Class) {
+func announceAside(gr *grading.Grading) {
 	about := " for different students, or for a different lab or part"
 	effect := "It has no overrides or corrections"
-	if c.Continues {
+	if gr.Continues {
 		about = " with many submissions that are missing from this export"
-		if hasMostSubmissions(c) {
+		if hasMostSubmissions(gr) {
 			about = " that may be from another term"
 		}
 		effect = "All of its decisions still apply"
-	} else if count, _ := decisionsIn(c.Out); count != "" {
+	} else if count, _ := decisionsIn(gr.Out); count != "" {
 		effect = fmt.Sprintf("Its %s will no longer apply", count)
 	}
 	fmt.Printf("%s already contained a report%s. That report will be moved to %s; the new one will be %s\n%s.\n",
-		c.Out, about, filepath.Join(c.Aside, "index.html"), filepath.Join(c.Out, "index.html"), effect)
-	entries, _ := os.ReadDir(c.Out) // the grading reports an unreadable folder
+		gr.Out, about, filepath.Join(gr.Aside, "index.html"), filepath.Join(gr.Out, "index.html"), effect)
+	entries, _ := os.ReadDir(gr.Out) // the grading reports an unreadable folder
 	for _, e := range entries {
-		if older := filepath.Join(c.Out, e.Name()); !c.Continues && locate.IsSetAside(older) {
+		if older := filepath.Join(gr.Out, e.Name()); !gr.Continues && locate.IsSetAside(older) {
 			if count, paths := decisionsIn(older); count != "" {
 				fmt.Printf("An older report that was set aside has %s, which won't apply either. To change that, wait "+
-					"for this grading, run this command, and grade again:\n%s\n", count, copyCommand(paths, c.Out))
+					"for this grading, run this command, and grade again:\n%s\n", count, copyCommand(paths, gr.Out))
 			}
 		}
 	}
 }
 
 // hasMostSubmissions reports whether a grading has at least half of the existing report's submissions.
-func hasMostSubmissions(c *grading.Class) bool {
-	grades, _ := record.ReadGrades(c.Out) // the grading replaces damaged grades
-	return 2*count(grades, func(g *marks.Grade) bool { return grading.IndexOf(c.Sources, g) >= 0 }) >= len(grades)
+func hasMostSubmissions(gr *grading.Grading) bool {
+	grades, _ := record.ReadGrades(gr.Out) // the grading replaces damaged grades
+	return 2*count(grades, func(g *marks.Grade) bool { return grading.IndexOf(gr.Class.Sources(), g) >= 0 }) >= len(grades)
 }
 
 func copyCommand(quotedPaths []string, out string) string {
@@ -50,20 +50,20 @@ func copyCommand(quotedPaths []string, out string) string {
 }
 
 // howToRestore returns lines about the decisions that a finished grading has left behind in the moved report.
-func howToRestore(c *grading.Class) []string {
-	if c.Aside == "" || c.Continues {
+func howToRestore(gr *grading.Grading) []string {
+	if gr.Aside == "" || gr.Continues {
 		return nil
 	}
-	count, paths := decisionsIn(c.Aside)
+	count, paths := decisionsIn(gr.Aside)
 	if count == "" {
 		return nil
 	}
 	lines := []string{fmt.Sprintf("The old report has %s that the new one doesn't use. To keep working with the old report, "+
-		"grade with -o %s", count, format.ShellPath(c.Aside))}
-	if old, err := grading.Read(c.Aside); err == nil && old.Lab == c.Lab.Dir {
+		"grade with -o %s", count, format.ShellPath(gr.Aside))}
+	if old, err := grading.Read(gr.Aside); err == nil && old.Lab == gr.Lab.Dir {
 		lines = append(lines,
 			"To use its decisions in the new report instead, run this command before you make new ones, and grade again:",
-			copyCommand(paths, c.Out))
+			copyCommand(paths, gr.Out))
 	}
 	return lines
 }

@@ -45,22 +45,22 @@ func (c *commandLine) findSalt(course *runner.Course, salt *string) (isGiven boo
 }
 
 // settleSalt chooses a grading's salt. A new report on a real class needs a secret one, which is created if necessary.
-func (g *gradeOptions) settleSalt(course *runner.Course, c *grading.Class) (err error) {
-	state, err := grading.Read(c.Out)
-	if err != nil || c.Aside != "" && !c.Continues {
+func (g *gradeOptions) settleSalt(course *runner.Course, gr *grading.Grading) (err error) {
+	state, err := grading.Read(gr.Out)
+	if err != nil || gr.Aside != "" && !gr.Continues {
 		state = nil
 	}
 	if state != nil && state.Salt == "" && g.lacksSalt { // an earlier version took it from an empty variable
-		c.Salt = ""
+		gr.Salt = ""
 	}
-	if err := keepReportsSalt(c, state, g.saltErr); err != nil || !g.expectsSecretSalt || g.Sample {
+	if err := keepReportsSalt(gr, state, g.saltErr); err != nil || !g.expectsSecretSalt || g.Sample {
 		return err
 	}
 	switch {
 	case !g.lacksSalt || state != nil:
-		warnAboutDefaultSalt(c.Salt)
+		warnAboutDefaultSalt(gr.Salt)
 	case !g.DryRun || isInstalled(course.Root): // a dry run only shows the refusal
-		c.Salt, err = createSalt(course)
+		gr.Salt, err = createSalt(course)
 		return err
 	}
 	return nil
@@ -70,26 +70,26 @@ func (g *gradeOptions) settleSalt(course *runner.Course, c *grading.Class) (err 
 // new seeds can change the points. The staff can still ask for a different one. state is nil if the report is new.
 //
 // unreadable says why course.salt can't be read, or is nil. That is an error only if the report has no secret salt.
-func keepReportsSalt(c *grading.Class, state *grading.State, unreadable error) error {
+func keepReportsSalt(gr *grading.Grading, state *grading.State, unreadable error) error {
 	hasSecretSalt := state != nil && state.Salt != settings.DefaultSalt && state.Salt != ""
 	switch {
 	case unreadable != nil && hasSecretSalt:
-		c.Salt = state.Salt
+		gr.Salt = state.Salt
 		return nil
 	case errors.Is(unreadable, fs.ErrPermission):
 		return fmt.Errorf("%w. Ask the file's owner to grade this lab first, or set %s", unreadable, settings.SaltVariable)
-	case unreadable != nil, state == nil, state.Salt == c.Salt:
+	case unreadable != nil, state == nil, state.Salt == gr.Salt:
 		return unreadable
 	}
-	isRequested := c.SaltTyped || os.Getenv(settings.SaltVariable) != ""
+	isRequested := gr.SaltTyped || os.Getenv(settings.SaltVariable) != ""
 	if isRequested || !hasSecretSalt {
 		fmt.Println(warning.OtherSalt.Textf(
-			"%s was graded with a different salt. All tests will run with new seeds, so points may change", c.Out))
+			"%s was graded with a different salt. All tests will run with new seeds, so points may change", gr.Out))
 		return nil
 	}
-	c.Salt = state.Salt
+	gr.Salt = state.Salt
 	fmt.Printf("Your salt differs from the one in %s. Using the report's salt, so that the seeds stay the same. "+
-		"To replace it, use -salt or %s\n", c.Out, settings.SaltVariable)
+		"To replace it, use -salt or %s\n", gr.Out, settings.SaltVariable)
 	return nil
 }
 

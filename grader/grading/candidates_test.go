@@ -17,12 +17,14 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"distlabs/grader/commits"
+	"distlabs/grader/grading/class"
 	"distlabs/grader/intake"
 	"distlabs/grader/intake/deadline"
 	"distlabs/grader/intake/intaketest"
 	"distlabs/grader/internal/disk"
 	"distlabs/grader/marks"
 	"distlabs/grader/marks/choose"
+	"distlabs/grader/review/record"
 	"distlabs/grader/runner"
 	"distlabs/grader/runner/runnertest"
 	"distlabs/grader/runner/store"
@@ -170,7 +172,8 @@ func TestAForcedCommitMentionsNewerWorkThatCannotBeGraded(t *testing.T) {
 		var o Options
 		o.Revision = s.history[0].id
 		r := s.find(o)
-		require.NotEmpty(t, r.class.readCommit(r.source, r.Newer.ID).Faulty)
+		newer := intake.Source{Path: s.work.Dir, Revision: intake.Revision{Name: r.Newer.ID}}
+		require.NotEmpty(t, s.course.Inspect(newer, s.lab).Faulty)
 		require.Equal(t, s.history[1].id, r.Newer.ID)
 	}
 	check("package toy\n" + strings.Repeat("// too large\n", 1<<19))
@@ -211,9 +214,9 @@ func TestAConfirmationSurvivesAnotherVersionOfTheSameFiles(t *testing.T) {
 	s.importBranch("side", "greet.go", []pushedCommit{{at: gitDeadline, code: "package toy\r\n"}})
 	g, _ := s.grade(t.TempDir(), 0)
 	g.Choice.Doubts[0].Files = "with CRLF"
-	r := s.find(Options{})
-	r.earlier = g
-	r.keepKeys(g)
+	require.NoError(t, disk.WriteJSON(filepath.Join(s.out, "staff", g.Slug, record.GradeFile), g))
+	r := s.find(Options{Out: s.out})
+	r.KeepKeys(g)
 	require.Equal(t, g.Choice.Doubts[0].Key(), r.Doubts[0].Key())
 }
 
@@ -349,16 +352,20 @@ func (s *gitStudent) bruteForce(history []pushedCommit, deadline time.Time) (bes
 }
 
 // find reads the repository without grading it.
-func (s *gitStudent) find(o Options) *repository {
+func (s *gitStudent) find(o Options) *class.Repository {
+	return s.findClass(o).Entries[0].Repository
+}
+
+func (s *gitStudent) findClass(o Options) *class.Class {
 	o.Lab, o.Runs, o.Jobs = s.lab.Dir, 1, 1
-	o.Out, o.Paths = s.TempDir(), []string{cmp.Or(s.folder, s.work.Dir)}
+	o.Out, o.Paths = cmp.Or(o.Out, s.TempDir()), []string{cmp.Or(s.folder, s.work.Dir)}
 	o.Deadline = gitDeadline.Format(time.RFC3339)
 	c, err := Find(s.Context(), s.course, s.lab, o, withoutSandbox)
 	require.NoError(s, err)
-	return c.repositories[c.Sources[0].ID]
+	return c.Class
 }
 
-// grade takes the steps of Class.Grade without running tests. It also returns the code of each commit that it graded.
+// grade takes the steps of Grading.Grade without running tests. It also returns the code of each commit that it graded.
 func (s *gitStudent) grade(out string, extension int) (g *marks.Grade, graded []string) {
 	o := Options{Lab: s.lab.Dir, Runs: 1, Jobs: 1, Out: out, Paths: []string{cmp.Or(s.folder, s.work.Dir)}}
 	o.Complete = s.folder != ""
@@ -375,8 +382,8 @@ func (s *gitStudent) grade(out string, extension int) (g *marks.Grade, graded []
 	require.NoError(s, err)
 	pages, err := c.newReport()
 	require.NoError(s, err)
-	g = chooser{class: c}.Choose(c.Sources[0], func(h intake.Source) *marks.Grade {
-		sub, err := c.reader().Read(h, s.lab)
+	g = chooser{class: c.Class}.Choose(c.Class.Sources()[0], func(h intake.Source) *marks.Grade {
+		sub, err := s.course.Read(h, s.lab)
 		if rejection, ok := errors.AsType[*marks.Rejection](err); ok && s.folder != "" {
 			g := marks.Score(s.lab, sub.Submitted(), marks.Plan{Runs: 1}, nil, nil, rejection)
 			g.ID = h.ID
@@ -398,7 +405,6 @@ func (s *gitStudent) grade(out string, extension int) (g *marks.Grade, graded []
 		g.BeLate(s.lab.Late.Lateness(h.AtCommit(*sub.Commit).Timing()))
 		return g
 	})
-	c.recordChoices()
 	require.NoError(s, errors.Join(disk.MkdirAll(out), c.createDraft(), pages.StudentIn(c.draft(), g, nil)))
 	briefing, err := c.publish(pages, []*marks.Grade{g})
 	require.NoError(s, err)

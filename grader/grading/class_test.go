@@ -26,7 +26,7 @@ func TestProposedRoster(t *testing.T) {
 		"class/Cy/counter.go":         "package toy",
 		"roster.csv":                  "name,sid\nAda Maria Ny,17\nBob Miller,18\nCy,19\n",
 	})
-	find := func(roster string) (c *Class, text string) {
+	find := func(roster string) (c *Grading, text string) {
 		options := Options{
 			Lab:    "lab0-toy",
 			Out:    filepath.Join(dir, "out"),

@@ -7,6 +7,7 @@ import (
 	"maps"
 	"time"
 
+	"distlabs/grader/intake"
 	"distlabs/grader/people"
 	"distlabs/grader/review/record"
 )
@@ -25,47 +26,47 @@ const (
 )
 
 // cohort returns the students and the deadline of this grading.
-func (c *Class) cohort() record.Cohort {
-	dates := c.Dates
-	for _, h := range c.Sources { // the deadlines haven't been worked out yet
-		if !h.Due.IsZero() && (dates.Due.IsZero() || h.Due.Before(dates.Due)) {
-			dates.Due = h.Due
+func (gr *Grading) cohort(sources []intake.Source) record.Cohort {
+	dates := gr.Dates
+	for _, src := range sources { // the deadlines may not have been applied yet
+		if !src.Due.IsZero() && (dates.Due.IsZero() || src.Due.Before(dates.Due)) {
+			dates.Due = src.Due
 		}
 	}
-	return record.NewCohort(c.Roster.List().Rows, dates)
+	return record.NewCohort(gr.roster.List().Rows, dates)
 }
 
-// compareCohorts sets c.succession. In a new term, it drops what the report in c.Out has recorded.
-func (c *Class) compareCohorts() {
-	state, err := read(cmp.Or(c.Regrades, c.Out))
-	if err != nil || c.earlier.Lab == "" {
+// compareCohort sets p.succession. In a new term, it drops what the report has recorded.
+func (p *previous) compareCohort(is record.Cohort) {
+	state, err := read(p.dir)
+	if err != nil || p.record.Lab == "" {
 		return
 	}
-	was, is := c.earlier.Cohort(state.Dates), c.cohort()
-	isTermApart := was.IsTermApartFrom(is) && c.Regrades == "" // a regrade has the same submissions
+	was := p.record.Cohort(state.Dates)
+	isTermApart := was.IsTermApartFrom(is) && !p.isRegrade // a regrade has the same submissions
 	switch overlap := was.Overlap(is); {
 	case overlap == record.MostlyReplaced && isTermApart:
-		c.succession = newTerm
-		c.earlier = record.Record{}
-		c.earlierTime = time.Time{}
+		p.succession = newTerm
+		p.record = record.Record{}
+		p.gradedAt = time.Time{}
 	case overlap == record.MostlyReplaced:
-		c.succession = otherStudents
+		p.succession = otherStudents
 	case overlap == record.Incomparable && isTermApart:
-		c.succession = possiblyNewTerm
+		p.succession = possiblyNewTerm
 	}
 }
 
-// aboutSuccession returns a warning unless the class is the same. c.Aside must have been set.
-func (c *Class) aboutSuccession() []string {
+// aboutSuccession returns a warning unless the class is the same.
+func (p *previous) aboutSuccession(startsAfresh bool) []string {
 	const newFolder = "If this is a new term, grade it into a new folder with -o"
 	var warning string
 	switch {
-	case c.succession == newTerm:
+	case p.succession == newTerm:
 		warning = "most of the students have changed since %s was graded, and the deadline has moved by at least " +
 			"eight weeks, so this counts as a new class"
-	case c.succession == sameClass, c.startsAfresh():
+	case p.succession == sameClass, startsAfresh:
 		return nil
-	case c.succession == otherStudents:
+	case p.succession == otherStudents:
 		warning = "most of the students in %s are not on this roster. That report's decisions still apply to submissions " +
 			"with the same names, but a grade is held if its decision was about somebody else. " + newFolder + ". " +
 			"If it is another section, grade all sections together with one roster, and use -extensions for a later deadline"
@@ -74,36 +75,33 @@ func (c *Class) aboutSuccession() []string {
 			"whether the students are the same. That report's decisions still apply, but grades with an individual " +
 			"decision are held until you confirm them. " + newFolder
 	}
-	return []string{fmt.Sprintf(warning, cmp.Or(c.Regrades, c.Out))}
+	return []string{fmt.Sprintf(warning, p.dir)}
 }
 
-// doubtfulDecisions returns the value for [record.Unsettled.Decisions]. Earlier doubts remain, because grading again doesn't
-// answer them.
-func (c *Class) doubtfulDecisions() (map[string][]people.Person, error) {
-	if c.startsAfresh() {
-		return nil, nil
+// unclearDecisions returns the value for [record.Unsettled.Decisions]. Those that were unclear before remain so, because
+// grading again doesn't settle them.
+func (p *previous) unclearDecisions() (map[string][]people.Person, error) {
+	if p.succession == sameClass {
+		return p.record.Unsettled.Decisions, nil
 	}
-	if c.succession == sameClass {
-		return c.earlier.Unsettled.Decisions, nil
-	}
-	doubts := make(map[string][]people.Person)
-	maps.Copy(doubts, c.earlier.Unsettled.Decisions)
+	unclear := make(map[string][]people.Person)
+	maps.Copy(unclear, p.record.Unsettled.Decisions)
 	add := func(key, submission string) {
-		if c.succession == possiblyNewTerm {
-			doubts[key] = nil
-		} else if _, isInDoubt := doubts[key]; !isInDoubt {
-			doubts[key] = c.earlier.AuthorsOf(submission)
+		if p.succession == possiblyNewTerm {
+			unclear[key] = nil
+		} else if _, isUnclear := unclear[key]; !isUnclear {
+			unclear[key] = p.record.AuthorsOf(submission)
 		}
 	}
-	overrides, overridesErr := record.ReadOverrides(c.Out)
+	overrides, overridesErr := record.ReadOverrides(p.out)
 	for _, o := range overrides {
 		if !o.Everybody && !o.IsOfAbsent() { // an absent student's override follows the student
 			add(record.OverrideKey(o), cmp.Or(o.ID, o.Student))
 		}
 	}
-	corrections, correctionsErr := record.ReadCorrections(c.Out)
+	corrections, correctionsErr := record.ReadCorrections(p.out)
 	for _, by := range corrections {
 		add(record.CorrectionKey(by.ID, by.Corrected()), by.ID)
 	}
-	return doubts, errors.Join(overridesErr, correctionsErr)
+	return unclear, errors.Join(overridesErr, correctionsErr)
 }

@@ -13,23 +13,32 @@ import (
 
 	"distlabs/grader/intake"
 	"distlabs/grader/internal/disk"
+	"distlabs/grader/internal/format"
 	"distlabs/grader/internal/stubs"
 	"distlabs/grader/marks"
 	"distlabs/grader/review/record"
+	"distlabs/grader/runner"
 	"distlabs/labrpc/source"
 )
 
 // Browsers, mail programs and platforms rename files, so a corrected file needn't have the name of the file that it
 // replaces. Two versions declare the same names, though, and would not compile together.
 
+// A corrector makes and checks the corrected copies in a report.
+type corrector struct {
+	course *runner.Course // see reader
+	lab    *marks.Lab
+	out    string
+}
+
 // copy writes a submission with corrected files into a folder. It records their names, the lines that differ, and
 // the hash of the student's own files.
-func (c *Class) copy(own intake.Source, files []string, to string, by *record.Correction) error {
+func (c corrector) copy(own intake.Source, files []string, to string, by *record.Correction) error {
 	sub, err := c.readOwn(own)
 	if err != nil {
 		return err
 	}
-	stubFiles, err := c.course.Stubs(c.Lab)
+	stubFiles, err := c.course.Stubs(c.lab)
 	if err != nil {
 		return err
 	}
@@ -80,7 +89,7 @@ func (c *Class) copy(own intake.Source, files []string, to string, by *record.Co
 	}
 	placed := make(map[string][]byte)
 	for name, text := range all {
-		place, err := c.Lab.Place(name)
+		place, err := c.lab.Place(name)
 		if err != nil {
 			return err
 		}
@@ -90,23 +99,23 @@ func (c *Class) copy(own intake.Source, files []string, to string, by *record.Co
 }
 
 // isInCourse reports whether the course has a file, which is named as in a submission.
-func (c *Class) isInCourse(name string) bool {
-	place, err := c.Lab.Place(name)
+func (c corrector) isInCourse(name string) bool {
+	place, err := c.lab.Place(name)
 	return err == nil && disk.Exists(c.course.Path(place))
 }
 
 // withoutOtherLabs returns a submission's own files, except those that were only taken for this lab's because it had none.
-func (c *Class) withoutOtherLabs(sub *intake.Submission) *intake.Submission {
+func (c corrector) withoutOtherLabs(sub *intake.Submission) *intake.Submission {
 	work := &intake.Submission{Files: make(map[string][]byte), Paths: sub.Paths}
-	for _, owner := range c.course.LabsOf(c.Lab) {
-		files := c.Lab.FilesOf(owner, sub.Files)
+	for _, owner := range c.course.LabsOf(c.lab) {
+		files := c.lab.FilesOf(owner, sub.Files)
 		isForThisLab := func(text []byte) bool {
 			pkg := source.PackageName(text)
 			return pkg == owner.Package || !slices.ContainsFunc(c.course.Labs, func(l marks.Lab) bool { return l.Package == pkg })
 		}
 		if slices.ContainsFunc(slices.Collect(maps.Values(files)), isForThisLab) {
 			for base, text := range files {
-				work.Files[c.Lab.Named(owner, base)] = text
+				work.Files[c.lab.Named(owner, base)] = text
 			}
 		}
 	}
@@ -117,9 +126,9 @@ func (c *Class) withoutOtherLabs(sub *intake.Submission) *intake.Submission {
 var addedToName = regexp.MustCompile(`(?i)( ?\(\d+\))*\.go(\..*)?$`)
 
 // nameFor returns the name that a file from the staff gets in the submission.
-func (c *Class) nameFor(file string, text []byte, work *intake.Submission, stubs map[string][]byte) string {
-	owner := c.Lab
-	for _, lab := range c.course.LabsOf(c.Lab) {
+func (c corrector) nameFor(file string, text []byte, work *intake.Submission, stubs map[string][]byte) string {
+	owner := c.lab
+	for _, lab := range c.course.LabsOf(c.lab) {
 		if lab.Package == source.PackageName(text) {
 			owner = lab
 			break
@@ -130,22 +139,22 @@ func (c *Class) nameFor(file string, text []byte, work *intake.Submission, stubs
 	}
 	base := filepath.Base(file)
 	plain := addedToName.ReplaceAllString(base, ".go")
-	own, ownStubs := c.Lab.FilesOf(owner, work.Files), c.Lab.FilesOf(owner, stubs)
+	own, ownStubs := c.lab.FilesOf(owner, work.Files), c.lab.FilesOf(owner, stubs)
 	if own[base] != nil || owner.IsGiven(base) || source.PackageName(text) == "" && path.Ext(base) != ".go" {
-		return c.Lab.Named(owner, base)
+		return c.lab.Named(owner, base)
 	}
 	for _, name := range slices.Sorted(maps.Keys(own)) { // the student's file may be too broken to declare anything
-		if name = c.Lab.Named(owner, name); addedToName.ReplaceAllString(path.Base(work.Paths[name]), ".go") == plain {
+		if name = c.lab.Named(owner, name); addedToName.ReplaceAllString(path.Base(work.Paths[name]), ".go") == plain {
 			return name
 		}
 	}
 	if version := closestVersion(text, own); version != "" {
-		return c.Lab.Named(owner, version)
+		return c.lab.Named(owner, version)
 	}
 	if version := closestVersion(text, ownStubs); version != "" && own[version] == nil && ownStubs[plain] == nil {
-		return c.Lab.Named(owner, version)
+		return c.lab.Named(owner, version)
 	}
-	return c.Lab.Named(owner, plain)
+	return c.lab.Named(owner, plain)
 }
 
 // closestVersion returns the file that has the most declarations in common with a text, provided that these are more than
@@ -182,4 +191,45 @@ func countAmong(names, others []string) (n int) {
 		}
 	}
 	return n
+}
+
+// readOwn reads a submission that may have mistakes.
+func (c corrector) readOwn(src intake.Source) (*intake.Submission, error) {
+	sub, err := c.course.Read(src, c.lab)
+	if errors.As(err, new(*marks.Rejection)) {
+		return sub, nil
+	}
+	return sub, err
+}
+
+// copied returns the corrected copy of a submission in a folder.
+func (c corrector) copied(own intake.Source, dir string) (intake.Source, error) {
+	if files, err := os.ReadDir(dir); len(files) == 0 {
+		return own, errors.Join(fmt.Errorf("the corrected copy for %s cannot be read", format.Plain(own.Student)), err)
+	}
+	own = c.course.Inspect(own, c.lab) // a repository's time is known only after reading its commit
+	return own.WithFiles(dir), nil
+}
+
+// checkCopy returns an error if a file in a corrected copy is missing, or is empty although the student's own file isn't.
+// Grading that copy would cost the student points.
+func (c corrector) checkCopy(own intake.Source, by record.Correction) error {
+	sub, err := c.readOwn(own)
+	if err != nil {
+		return err
+	}
+	for _, name := range slices.Concat(by.Files, slices.Sorted(maps.Keys(sub.Files))) {
+		place, err := c.lab.Place(name)
+		if err != nil {
+			return err
+		}
+		file := filepath.Join(c.out, filepath.FromSlash(by.Copy), filepath.FromSlash(place))
+		info, err := os.Stat(file)
+		isCorrected := slices.Contains(by.Files, name)
+		if disk.Missing(err) && isCorrected || err == nil && info.Size() == 0 && (isCorrected || len(sub.Files[name]) > 0) {
+			return fmt.Errorf("the corrected copy for %s cannot be read, because %s is empty or missing. Restore it from a "+
+				"backup, repeat the correction, or discard it with correct -undo", format.Plain(by.Student), file)
+		}
+	}
+	return nil
 }

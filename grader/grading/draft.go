@@ -1,6 +1,7 @@
 package grading
 
 import (
+	"maps"
 	"path/filepath"
 
 	"distlabs/grader/internal/disk"
@@ -14,12 +15,12 @@ import (
 // Grading can take hours, and the old report must stay usable meanwhile. So the students' folders are first written to a
 // draft, and one short transaction replaces the report at the end.
 
-func (c *Class) draft() string { return filepath.Join(c.Out, Draft) }
+func (gr *Grading) draft() string { return filepath.Join(gr.Out, Draft) }
 
 // createDraft creates the draft's folders, which must be as private as the report's.
-func (c *Class) createDraft() error {
+func (gr *Grading) createDraft() error {
 	for _, name := range []string{"staff", "students"} {
-		if err := disk.MkdirLike(filepath.Join(c.draft(), name), filepath.Join(c.Out, name)); err != nil {
+		if err := disk.MkdirLike(filepath.Join(gr.draft(), name), filepath.Join(gr.Out, name)); err != nil {
 			return err
 		}
 	}
@@ -27,26 +28,27 @@ func (c *Class) createDraft() error {
 }
 
 // publish replaces the report in one transaction.
-func (c *Class) publish(r *newReport, grades []*marks.Grade) (briefing *review.Briefing, err error) {
-	err = changeReport(c.Out, func(change *journal.Change) error {
-		if err := c.moveDraft(change, grades); err != nil {
+func (gr *Grading) publish(r *newReport, grades []*marks.Grade) (briefing *review.Briefing, err error) {
+	err = changeReport(gr.Out, func(change *journal.Change) error {
+		if err := gr.moveDraft(change, grades); err != nil {
 			return err
 		}
 		if r.reference != nil {
-			if err := report.WriteReference(c.Out, r.reference); err != nil {
+			if err := report.WriteReference(gr.Out, r.reference); err != nil {
 				return err
 			}
 		}
-		state, now := c.keep(r), r.inputs.Update(r.past.Was, c.Lab, grades)
+		maps.Copy(r.inputs.Submissions, gr.Class.Facts())
+		state, now := gr.keep(r), r.inputs.Update(r.past.Was, gr.Lab, grades)
 		past := review.Past{Was: r.past.Was, Uploads: r.past.Uploads.Carried(r.past.Was, now.Record)}
-		facts, err := state.facts(c.Lab, past, now, grades)
+		facts, err := state.facts(gr.Lab, past, now, grades)
 		if err != nil {
 			return err
 		}
 		if briefing, err = writeReport(change, r.Report, facts); err != nil {
 			return err
 		}
-		if err := c.writeLists(); err != nil {
+		if err := gr.writeLists(); err != nil {
 			return err
 		}
 		state.HidesSeeds = state.HidesSeeds || briefing.Outcome.IsOpen
@@ -56,14 +58,14 @@ func (c *Class) publish(r *newReport, grades []*marks.Grade) (briefing *review.B
 }
 
 // moveDraft moves the students' folders from the draft into the report, and the files that the grading replaces aside.
-func (c *Class) moveDraft(change *journal.Change, grades []*marks.Grade) error {
-	if err := c.moveOther(change); err != nil {
+func (gr *Grading) moveDraft(change *journal.Change, grades []*marks.Grade) error {
+	if err := gr.moveOther(change); err != nil {
 		return err
 	}
-	if err := completeOverrides(change, c.Out); err != nil {
+	if err := completeOverrides(change, gr.Out); err != nil {
 		return err
 	}
-	if c.Regrades == "" {
+	if gr.Regrades == "" {
 		change.Delete(RegradeClaim) // the folder no longer belongs to an interrupted regrade
 	}
 	var folders []string
@@ -77,7 +79,7 @@ func (c *Class) moveDraft(change *journal.Change, grades []*marks.Grade) error {
 		return err
 	}
 	for _, folder := range folders {
-		if err := disk.Rename(filepath.Join(c.draft(), folder), filepath.Join(c.Out, folder)); err != nil {
+		if err := disk.Rename(filepath.Join(gr.draft(), folder), filepath.Join(gr.Out, folder)); err != nil {
 			return err
 		}
 	}

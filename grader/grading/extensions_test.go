@@ -37,7 +37,7 @@ func TestAnUnmatchedExtensionHoldsWhatItCouldImprove(t *testing.T) {
 		o.extensions = times + tc.row
 		c := o.gradeClass(roster, "2021-03-01")
 		require.Equal(t, tc.points, o.finalPoints(), tc.row)
-		require.Equal(t, tc.isOpen, c.doubts.Extensions != nil, tc.row)
+		require.Equal(t, tc.isOpen, c.unsettled.Extensions != nil, tc.row)
 	}
 
 	o.extensions = times + "fya,3 days,"
@@ -82,7 +82,7 @@ func TestARunningExtensionWithoutARosterHoldsOnlySimilarNames(t *testing.T) {
 		o.extensions = times + row
 		c := o.gradeClass("", "2021-03-01")
 		require.Equal(t, points, o.finalPoints(), row)
-		require.Len(t, c.doubts.Extensions, 1)
+		require.Len(t, c.unsettled.Extensions, 1)
 		require.Contains(t, o.warnings, "-roster")
 		require.NotContains(t, o.warnings, "delete")
 	}

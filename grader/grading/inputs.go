@@ -11,7 +11,9 @@ import (
 	"strings"
 	"time"
 
+	"distlabs/grader/grading/class"
 	"distlabs/grader/intake"
+	"distlabs/grader/intake/deadline"
 	"distlabs/grader/internal/disk"
 	"distlabs/grader/internal/format"
 	"distlabs/grader/people"
@@ -78,9 +80,9 @@ func hadExtensions(out string) bool {
 	}
 	roster, _ := record.ReadRoster(filepath.Join(out, Lists, rosterCopy)) // there may be none
 	rosterHasTimes := slices.ContainsFunc(roster.List().Rows, func(row people.Row) bool { return row.Deadline+row.HandedIn != "" })
+	isListed := func(d deadline.Deadline) bool { return d.Commit != "" || d.Listed != nil && !rosterHasTimes }
 	isFromFile := func(s *record.Student) bool {
-		d := cmp.Or(rec.Submissions[s.Submission].Deadline, s.Deadline)
-		return d.Commit != "" || d.Listed != "" && !rosterHasTimes
+		return isListed(rec.Submissions[s.Submission].Deadline) || s.Submission == "" && isListed(s.Deadline)
 	}
 	isInFile := func(e record.Extension) bool { return !e.IsInRoster && !e.IsNew }
 	return slices.ContainsFunc(rec.Students, isFromFile) || slices.ContainsFunc(rec.Unsettled.Extensions, isInFile)
@@ -117,18 +119,18 @@ func sameText(a, b string) bool {
 }
 
 // readLists reads the lists for the copies. The files may change while the tests run.
-func (c *Class) readLists() (err error) {
-	paths := map[string]string{rosterCopy: c.Options.Roster, extensionsCopy: c.Extensions}
-	added := filepath.Join(cmp.Or(c.Regrades, c.Out), Lists, gradebookCopy)
-	if disk.Exists(added) && c.earlier.HasNewerGradebook(c.Roster, c.Lab) {
+func (gr *Grading) readLists() (err error) {
+	paths := map[string]string{rosterCopy: gr.Roster, extensionsCopy: gr.Extensions}
+	added := filepath.Join(cmp.Or(gr.Regrades, gr.Out), Lists, gradebookCopy)
+	if disk.Exists(added) && gr.previous.record.HasNewerGradebook(gr.roster, gr.Lab) {
 		paths[gradebookCopy] = added
 	}
-	c.lists = make(map[string]listFile)
+	gr.lists = make(map[string]listFile)
 	for name, path := range paths {
 		if path == "" {
 			continue
 		}
-		if c.lists[name], err = readListFile(path); err != nil {
+		if gr.lists[name], err = readListFile(path); err != nil {
 			return err
 		}
 	}
@@ -136,19 +138,19 @@ func (c *Class) readLists() (err error) {
 }
 
 // writeLists writes the copies into the report.
-func (c *Class) writeLists() error {
-	dir := filepath.Join(c.Out, Lists)
+func (gr *Grading) writeLists() error {
+	dir := filepath.Join(gr.Out, Lists)
 	err := disk.MkdirAll(dir)
-	for name, list := range c.lists {
+	for name, list := range gr.lists {
 		err = errors.Join(err, list.write(filepath.Join(dir, name)))
 	}
 	return err
 }
 
 // aboutCopies returns a sentence about each list that differs from the copy which takes its place.
-func (c *Class) aboutCopies() (unused []string) {
-	given := c.givenOptions
-	for _, paths := range [][2]string{{given.Roster, c.Options.Roster}, {given.Extensions, c.Extensions}} {
+func (gr *Grading) aboutCopies() (unused []string) {
+	given := gr.givenOptions
+	for _, paths := range [][2]string{{given.Roster, gr.Roster}, {given.Extensions, gr.Extensions}} {
 		if named, read := paths[0], paths[1]; named != read && read != "" && !sameText(named, read) {
 			unused = append(unused, fmt.Sprintf("the matches and times in %s, because it is not the file that was "+
 				"used for grading. The copy in %s is used instead", named, read))
@@ -157,52 +159,49 @@ func (c *Class) aboutCopies() (unused []string) {
 	return unused
 }
 
-// ignoreNewClones takes the repositories out of a regrade for which the old report has no evidence: those that were added
+// withoutNewClones takes the repositories out of a regrade for which the old report has no evidence: those that were added
 // since, and the ungraded ones of students who have left.
-func (c *Class) ignoreNewClones() {
-	if !c.hasCopies || c.earlier.Lab == "" {
-		return
+func (gr *Grading) withoutNewClones(sources []intake.Source) (_ []intake.Source, hasNew bool) {
+	if !gr.hasCopies || gr.previous.record.Lab == "" {
+		return sources, false
 	}
-	stayed := c.earlier.Join(c.Roster.List().Rows)
-	c.Sources = slices.DeleteFunc(c.Sources, func(h intake.Source) bool {
-		if !h.IsRepository() {
+	stayed := gr.previous.record.Join(gr.roster.List().Rows)
+	sources = slices.DeleteFunc(sources, func(src intake.Source) bool {
+		if !src.IsRepository() {
 			return false
 		}
-		if !(neighbour{record: &c.earlier}).has(h) {
-			c.leftOut = append(c.leftOut, h.Where()+", because it was added after the last grading")
-			c.ignoresClones = true
+		if !hasListed(&gr.previous.record, src) {
+			gr.leftOut = append(gr.leftOut, src.Where()+", because it was added after the last grading")
+			hasNew = true
 			return true
 		}
-		hasDiscarded := func(s *record.Student) bool { return s != nil && slices.Contains(s.Discarded, h.Student) }
-		return slices.ContainsFunc(c.earlier.Students, hasDiscarded) && !slices.ContainsFunc(stayed, hasDiscarded)
+		hasDiscarded := func(s *record.Student) bool { return s != nil && slices.Contains(s.Discarded, src.Student) }
+		return slices.ContainsFunc(gr.previous.record.Students, hasDiscarded) && !slices.ContainsFunc(stayed, hasDiscarded)
 	})
+	return sources, hasNew
 }
 
-// checkSubmissions returns an error if a regrade has found other submissions than the grading. dated holds them after
-// they were read.
-func (c *Class) checkSubmissions(dated []intake.Source) error {
-	if c.Regrades == "" || c.earlier.Lab == "" {
+// checkSubmissions returns an error if a regrade has found other submissions than the grading.
+func (gr *Grading) checkSubmissions() error {
+	if gr.Regrades == "" || gr.previous.record.Lab == "" {
 		return nil
 	}
 	var changed []string
-	for _, h := range dated {
-		// A regrade reads the commit that was corrected. If that is refused, the grading may have read a later one.
-		isRefusedCommit := h.IsRepository() && h.Digest == "" && h.UnreadWork.Why != ""
-		was, found := c.earlier.Submissions[h.ID]
-		if !found && c.hasCopies || was.Files != "" && !isRefusedCommit && !c.hasGradedFiles(h) {
-			changed = append(changed, format.Plain(h.Student))
+	for _, e := range gr.Class.Entries {
+		if _, found := gr.previous.record.Submissions[e.Source.ID]; !found && gr.hasCopies || e.HasChanged() {
+			changed = append(changed, format.Plain(e.Source.Student))
 		}
 	}
-	for _, u := range c.matching.Discarded {
-		if c.hasCopies && u.ListedAt.After(c.earlier.WrittenAt) {
+	for _, u := range gr.Class.Matching.Discarded {
+		if gr.hasCopies && u.ListedAt.After(gr.previous.record.WrittenAt) {
 			changed = append(changed, format.Plain(u.Name()))
 		}
 	}
-	found := slices.Concat(dated, c.discarded)
-	for _, s := range c.earlier.Students {
-		isFound := slices.ContainsFunc(found, func(h intake.Source) bool { return h.ID == s.Submission })
+	found := slices.Concat(gr.Class.Entries, gr.Class.Discarded)
+	for _, s := range gr.previous.record.Students {
+		isFound := slices.ContainsFunc(found, func(e *class.Entry) bool { return e.Source.ID == s.Submission })
 		// A clone may leave with a student who drops the course. That holds only the grades that depend on it.
-		if c.earlier.Submissions[s.Submission].Files != "" && !isFound && !worksInRepository(&c.earlier, s) {
+		if gr.previous.record.Submissions[s.Submission].Files != "" && !isFound && !worksInRepository(&gr.previous.record, s) {
 			changed = append(changed, format.Plain(s.Name))
 		}
 	}
@@ -210,13 +209,13 @@ func (c *Class) checkSubmissions(dated []intake.Source) error {
 		return nil
 	}
 	return fmt.Errorf("the submissions in %s have changed since they were graded: %s. Restore the originals, or use "+
-		"%s grade to grade the new versions", strings.Join(c.Paths, ", "), strings.Join(changed, "; "), format.Grader())
+		"%s grade to grade the new versions", strings.Join(gr.Paths, ", "), strings.Join(changed, "; "), format.Grader())
 }
 
 // withGivenLists returns the options with the lists that the staff gave, not their copies.
-func (c *Class) withGivenLists() Options {
-	o := c.Options
-	o.Roster = c.givenOptions.Roster
-	o.Extensions = c.givenOptions.Extensions
+func (gr *Grading) withGivenLists() Options {
+	o := gr.Options
+	o.Roster = gr.givenOptions.Roster
+	o.Extensions = gr.givenOptions.Extensions
 	return o
 }

@@ -38,7 +38,7 @@ func newOffice(t *testing.T, files ...string) *office {
 }
 
 // gradeClass grades all submissions with -complete. The roster and the deadline may be "".
-func (o *office) gradeClass(roster, due string) *Class {
+func (o *office) gradeClass(roster, due string) *Grading {
 	options := Options{Lab: o.lab.Dir, Runs: 1, Jobs: 1, Out: o.out, Complete: true}
 	options.Paths = []string{filepath.Join(o.dir, "export")}
 	options.Dates = deadline.Dates{Deadline: due, Zone: "Europe/Berlin"}
@@ -54,7 +54,7 @@ func (o *office) gradeClass(roster, due string) *Class {
 		require.NoError(o, c.Preview.Err())
 	}
 	o.warnings = ""
-	for _, w := range c.Preview.warnings {
+	for _, w := range c.Preview.Warnings {
 		o.warnings += w.Text() + "\n"
 	}
 	o.publish(c)

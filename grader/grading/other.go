@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"distlabs/grader/intake"
+	"distlabs/grader/grading/class"
 	"distlabs/grader/intake/matching"
 	"distlabs/grader/internal/disk"
 	"distlabs/grader/internal/journal"
@@ -16,29 +16,29 @@ import (
 	"distlabs/grader/review/record"
 )
 
-// asideFolder returns a new folder to which the existing report in c.Out must be moved, or "" if it can be replaced. It
+// asideFolder returns a new folder to which the existing report in gr.Out must be moved, or "" if it can be replaced. It
 // must be moved if it is about another lab, about parts that are not graded now, or possibly about other students.
-func (c *Class) asideFolder() string {
-	grades, err := record.ReadGrades(c.Out) // the grading replaces damaged grades
+func (gr *Grading) asideFolder() string {
+	grades, err := record.ReadGrades(gr.Out) // the grading replaces damaged grades
 	if err != nil && len(grades) == 0 {
-		grades, _ = record.ReadAll(c.Out)
+		grades, _ = record.ReadAll(gr.Out)
 	}
-	state, err := read(c.Out)
+	state, err := read(gr.Out)
 	if disk.IsDamaged(err) && len(grades) > 0 {
 		state.Lab, state.When = grades[0].Lab, time.Now()
 	} else if err != nil {
 		return "" // there is no finished report
 	}
 	switch {
-	case c.succession == newTerm:
-	case isOther(state, grades, c.Lab, slices.Concat(c.Sources, c.discarded)):
-		c.Continues = c.isPartOf(state, grades)
-	case c.succession == possiblyNewTerm:
-		c.Continues = true
+	case gr.previous.succession == newTerm:
+	case isOther(state, grades, gr.Lab, slices.Concat(gr.Class.Entries, gr.Class.Discarded)):
+		gr.Continues = gr.isPartOf(state, grades)
+	case gr.previous.succession == possiblyNewTerm:
+		gr.Continues = true
 	default:
 		return ""
 	}
-	return disk.Unused(filepath.Join(c.Out, state.asideName()))
+	return disk.Unused(filepath.Join(gr.Out, state.asideName()))
 }
 
 // asideName returns the name of the folder to which a later grading moves the report.
@@ -56,38 +56,38 @@ func (s *Stored) IsBackupOf(later *Stored) bool {
 }
 
 // startsAfresh reports whether the folder holds a report whose decisions don't apply to this grading.
-func (c *Class) startsAfresh() bool { return c.Aside != "" && !c.Continues }
+func (gr *Grading) startsAfresh() bool { return gr.Aside != "" && !gr.Continues }
 
 // moveOther moves the report of another class to its new folder. If it may be the same class, the new
 // report gets a copy of its decisions.
-func (c *Class) moveOther(change *journal.Change) error {
-	if c.Aside == "" {
+func (gr *Grading) moveOther(change *journal.Change) error {
+	if gr.Aside == "" {
 		return nil
 	}
 	if err := change.MoveAside(append(report.Files(), StateFile, DiffFile, Lists)...); err != nil {
-		return fmt.Errorf("cannot move aside the report on a different class or lab in %s: %w", c.Out, err)
+		return fmt.Errorf("cannot move aside the report on a different class or lab in %s: %w", gr.Out, err)
 	}
-	change.KeepOld(".", filepath.Base(c.Aside))
-	if !c.Continues {
+	change.KeepOld(".", filepath.Base(gr.Aside))
+	if !gr.Continues {
 		return nil
 	}
 	if uncorrected := change.Old(record.BeforeFolder); disk.Exists(uncorrected) {
-		if err := disk.CopyDir(uncorrected, filepath.Join(c.Out, record.BeforeFolder)); err != nil {
+		if err := disk.CopyDir(uncorrected, filepath.Join(gr.Out, record.BeforeFolder)); err != nil {
 			return err
 		}
 	}
-	return CopyRecord(c.course, change.Old("."), c.Out)
+	return CopyRecord(gr.course, change.Old("."), gr.Out)
 }
 
 // isPartOf reports whether a report is about the same class, although the export lacks most of its submissions. That is
 // the case if the roster still lists their students.
-func (c *Class) isPartOf(state *State, grades []*marks.Grade) bool {
-	if isOtherLab(state, grades, c.Lab) || len(c.Roster.List().Rows) == 0 {
+func (gr *Grading) isPartOf(state *State, grades []*marks.Grade) bool {
+	if isOtherLab(state, grades, gr.Lab) || len(gr.roster.List().Rows) == 0 {
 		return false
 	}
-	m := matching.New(c.Roster.List().Rows, c.decisions, record.TeamsOf(grades))
+	m := matching.New(gr.roster.List().Rows, gr.matches.decisions, record.TeamsOf(grades))
 	left := m.Unmatched()
-	for _, s := range c.earlier.Join(c.Roster.List().Rows) { // their names may have changed
+	for _, s := range gr.previous.record.Join(gr.roster.List().Rows) { // their names may have changed
 		left = slices.DeleteFunc(left, func(i int) bool { return s != nil && s.Submission == record.Key(grades[i]) })
 	}
 	return 2*len(left) < len(grades) && !m.IsOtherAssignment()
@@ -95,10 +95,10 @@ func (c *Class) isPartOf(state *State, grades []*marks.Grade) bool {
 
 // isOther reports whether a new grading would lose results of a report. A class stays the same if some
 // students leave it, but not if most of them are missing.
-func isOther(state *State, grades []*marks.Grade, lab *marks.Lab, found []intake.Source) bool {
+func isOther(state *State, grades []*marks.Grade, lab *marks.Lab, found []*class.Entry) bool {
 	missing := 0
 	for _, g := range grades {
-		if !slices.ContainsFunc(found, func(h intake.Source) bool { return h.ID == g.ID || h.Student == g.Student }) {
+		if !slices.ContainsFunc(found, func(e *class.Entry) bool { return e.Source.ID == g.ID || e.Source.Student == g.Student }) {
 			missing++
 		}
 	}

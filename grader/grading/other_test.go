@@ -8,6 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"distlabs/grader/grading/class"
 	"distlabs/grader/intake"
 	"distlabs/grader/marks"
 	"distlabs/grader/report"
@@ -57,11 +58,11 @@ func TestAnotherClassKeepsTheReport(t *testing.T) {
 			require.NoError(t, earlier.Write())
 			require.NoError(t, os.WriteFile(filepath.Join(out, "notes.txt"), nil, 0o644))
 
-			var found []intake.Source
+			var found []*class.Entry
 			for _, student := range tc.class {
-				found = append(found, intake.Source{Student: student, ID: student})
+				found = append(found, &class.Entry{Source: intake.Source{Student: student, ID: student}})
 			}
-			c := &Class{Options: Options{Out: out}, Lab: tc.lab, Sources: found}
+			c := &Grading{Options: Options{Out: out}, Lab: tc.lab, Class: &class.Class{Entries: found}, previous: new(previous)}
 			c.Aside = c.asideFolder()
 			require.NoError(t, changeReport(out, c.moveOther))
 			in := out

@@ -73,13 +73,14 @@ func TestARepositoryFallsBehindItsClass(t *testing.T) {
 		span := commits.Span{Commit: s.history[0].id, First: gitDeadline, Last: gitDeadline.AddDate(0, 0, days)}
 		require.NoError(t, fetch.Record{Fetches: []commits.Span{span}}.Write(clone))
 	}
-	all := s.find(Options{}).class.repositories
-	require.Empty(t, all["ben"].Doubts)
-	require.Equal(t, []commits.Kind{commits.Unfetched}, kindsOf(all["ada"].Doubts))
-	require.Equal(t, 2, all["ada"].Doubts[0].MinPenalty)
+	c := s.findClass(Options{})
+	ada := c.Entry("ada").Repository
+	require.Empty(t, c.Entry("ben").Repository.Doubts)
+	require.Equal(t, []commits.Kind{commits.Unfetched}, kindsOf(ada.Doubts))
+	require.Equal(t, 2, ada.Doubts[0].MinPenalty)
 
 	s.folder = filepath.Join(s.folder, "ada")
-	require.Equal(t, all["ada"].Doubts, s.find(Options{}).Doubts, "grading one clone gives another answer")
+	require.Equal(t, ada.Doubts, s.find(Options{}).Doubts, "grading one clone gives another answer")
 }
 
 func TestAStaleCloneIsNoEvidenceIfItsFetchesFailed(t *testing.T) {

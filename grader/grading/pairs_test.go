@@ -222,7 +222,7 @@ func (c *gitClass) work() {
 
 func (c *gitClass) out() string { return filepath.Join(c.dir, "out", fmt.Sprint(c.assignment)) }
 
-// grade takes the steps of Class.Grade with -complete, and returns the final points of c.students.
+// grade takes the steps of Grading.Grade with -complete, and returns the final points of c.students.
 func (c *gitClass) grade() []int {
 	roster := "name,login,hand_in\n"
 	for _, s := range c.students {
@@ -242,38 +242,37 @@ func (c *gitClass) grade() []int {
 	o.Dates = deadline.Dates{Deadline: c.deadline().Format(time.RFC3339), Zone: "UTC"}
 	lab, err := o.GradedLab(c.course)
 	require.NoError(c, err)
-	class, err := Find(c.Context(), c.course, lab, o, withoutSandbox)
+	gr, err := Find(c.Context(), c.course, lab, o, withoutSandbox)
 	require.NoError(c, err)
-	pages, err := class.newReport()
+	pages, err := gr.newReport()
 	require.NoError(c, err)
 	var grades []*marks.Grade
-	for _, h := range class.Sources {
-		g := chooser{class: class}.Choose(h, func(version intake.Source) *marks.Grade { return c.score(class, version) })
-		class.describe(g)
-		require.NoError(c, pages.StudentIn(class.draft(), g, nil))
+	for _, h := range gr.Class.Sources() {
+		g := chooser{class: gr.Class}.Choose(h, func(version intake.Source) *marks.Grade { return c.score(gr, version) })
+		gr.Class.Entry(g.ID).Describe(g)
+		require.NoError(c, pages.StudentIn(gr.draft(), g, nil))
 		grades = append(grades, g)
 	}
-	class.recordChoices()
-	_, err = class.publish(pages, grades)
+	_, err = gr.publish(pages, grades)
 	require.NoError(c, err)
 	c.Logf("graded %s with\n%s", o.Parts, roster)
 	return c.finalPoints()
 }
 
 // score passes the tests that the submission names.
-func (c *gitClass) score(class *Class, h intake.Source) *marks.Grade {
-	sub, err := class.reader().Read(h, class.Lab)
+func (c *gitClass) score(gr *Grading, h intake.Source) *marks.Grade {
+	sub, err := c.course.Read(h, gr.Lab)
 	require.NoError(c, err)
 	results := make(marks.Results)
-	for test := range class.Lab.Tests() {
+	for test := range gr.Lab.Tests() {
 		results[test.Name] = []marks.Outcome{{Verdict: marks.Fail}}
 		if strings.Contains(string(sub.Files["greet.go"]), test.Name) {
 			results[test.Name][0].Verdict = marks.Pass
 		}
 	}
-	g := marks.Score(class.Lab, sub.Submitted(), marks.Plan{Runs: 1}, nil, results, nil)
+	g := marks.Score(gr.Lab, sub.Submitted(), marks.Plan{Runs: 1}, nil, results, nil)
 	g.ID, g.People, g.Keys, g.Commit = h.ID, h.People, h.Keys, sub.Commit.ID
-	g.BeLate(class.Lab.Late.Lateness(h.AtCommit(*sub.Commit).Timing()))
+	g.BeLate(gr.Lab.Late.Lateness(h.AtCommit(*sub.Commit).Timing()))
 	return g
 }
 

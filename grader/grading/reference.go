@@ -19,8 +19,8 @@ const Reference = "the reference solution"
 // gradesReference reports whether the reference solution is graded along with the submissions, which shows whether it
 // passes on this computer and with these seeds. For a single submission, that would double the time: see
 // [ReferenceAfter]. Workers may end when the queue is empty, so they get all runs at once.
-func (c *Class) gradesReference() bool {
-	return (len(c.Sources) > 1 || c.Elsewhere) && hasReference(c.course, c.Lab)
+func (gr *Grading) gradesReference() bool {
+	return (len(gr.Class.Entries) > 1 || gr.Elsewhere) && hasReference(gr.course, gr.Lab)
 }
 
 // hasReference reports whether the course contains the reference solution. An autograder's copy of the course does not.
@@ -30,11 +30,11 @@ func hasReference(course *runner.Course, lab *marks.Lab) bool {
 
 // withReference returns the submissions, with the reference solution if it is graded along with them. It comes first,
 // so that its result is also known if the grading is stopped.
-func (c *Class) withReference() []intake.Source {
-	if !c.gradesReference() {
-		return c.Sources
+func (gr *Grading) withReference() []intake.Source {
+	if !gr.gradesReference() {
+		return gr.Class.Sources()
 	}
-	return append([]intake.Source{SolutionOf(c.course, c.Lab)}, c.Sources...)
+	return append([]intake.Source{SolutionOf(gr.course, gr.Lab)}, gr.Class.Sources()...)
 }
 
 // ReferenceAfter runs the tests that a submission has failed on the reference solution, with the same seeds. It returns
@@ -80,4 +80,4 @@ func SolutionOf(course *runner.Course, lab *marks.Lab) intake.Source {
 }
 
 // isReference reports whether a result belongs to the reference solution.
-func (c *Class) isReference(g *marks.Grade) bool { return g.ID == SolutionOf(c.course, c.Lab).ID }
+func (gr *Grading) isReference(g *marks.Grade) bool { return g.ID == SolutionOf(gr.course, gr.Lab).ID }

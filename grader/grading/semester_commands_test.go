@@ -96,7 +96,7 @@ func (s *semester) gradeExport(complete bool) {
 	s.gradeWith(o)
 }
 
-// gradeWith takes the steps of Class.Grade, with score in place of the runs.
+// gradeWith takes the steps of Grading.Grade, with score in place of the runs.
 func (s *semester) gradeWith(o Options) {
 	noSandbox := func(context.Context) (sandbox.Sandbox, error) { return nil, nil }
 	c, err := Find(s.Context(), s.course, s.lab, o, noSandbox)
@@ -110,15 +110,15 @@ func (s *semester) gradeWith(o Options) {
 }
 
 // publish scores a class, writes its report, and returns the news.
-func (s *semester) publish(c *Class) []string {
+func (s *semester) publish(c *Grading) []string {
 	pages, err := c.newReport()
 	require.NoError(s, err)
 	overrides, err := c.overrides()
 	require.NoError(s, err)
 	var grades []*marks.Grade
-	for _, h := range c.Sources {
-		g := s.score(c, h)
-		c.describe(g)
+	for _, h := range c.Class.Sources() {
+		g := s.score(h)
+		c.Class.Entry(g.ID).Describe(g)
 		require.NoError(s, pages.StudentIn(c.draft(), g, overrides))
 		grades = append(grades, g)
 	}
@@ -127,8 +127,8 @@ func (s *semester) publish(c *Class) []string {
 	return briefing.GradingNews()
 }
 
-func (s *semester) score(c *Class, h intake.Source) *marks.Grade {
-	sub, err := c.reader().Read(h, s.lab)
+func (s *semester) score(h intake.Source) *marks.Grade {
+	sub, err := s.course.Read(h, s.lab)
 	var rejection *marks.Rejection
 	if !errors.As(err, &rejection) {
 		require.NoError(s, err)
@@ -225,12 +225,12 @@ func (s *semester) correct(i int) {
 	stored := s.open(true)
 	old, err := stored.Find(s.id(i))
 	require.NoError(s, err)
-	c := &Class{Options: stored.Options, Lab: s.lab, course: s.course}
+	c := corrector{course: s.course, lab: s.lab, out: stored.Out}
 	by := &record.Correction{Deduct: 1}
 	copied := filepath.Join(s.TempDir(), old.Slug)
 	h, err := stored.corrected(c, old, by, []string{s.write("greet.go", "package toy\n", s.now)}, copied)
 	require.NoError(s, err)
-	require.NoError(s, stored.replace(old, s.score(c, h), by, copied))
+	require.NoError(s, stored.replace(old, s.score(h), by, copied))
 	owner.corrected = owner.exported.file
 	s.did("correct %s", pupilNames[i])
 	s.checkCommand(stored.News())

@@ -80,9 +80,9 @@ func (k State) Write() error {
 }
 
 // keep returns the state of the grading that the report stores.
-func (c *Class) keep(r *newReport) State {
+func (gr *Grading) keep(r *newReport) State {
 	return State{
-		Options: c.withGivenLists(),
+		Options: gr.withGivenLists(),
 		Over:    !r.Disclosure.Early,
 		LeftOut: r.LeftOut,
 		When:    r.When,

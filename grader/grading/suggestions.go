@@ -12,9 +12,9 @@ import (
 )
 
 // propose writes a copy of the roster with the suggested matches. The staff can check the copy and use it as the roster.
-func (c *Class) propose() error {
+func (gr *Grading) propose() error {
 	cells := make(map[int]string) // by line
-	for _, p := range c.matching.Places {
+	for _, p := range gr.Class.Matching.Places {
 		if p.Suggested != nil {
 			cells[p.Row.Line] = p.Suggested.Name()
 		}
@@ -23,20 +23,20 @@ func (c *Class) propose() error {
 	if students == 0 {
 		return nil
 	}
-	text, err := people.WithHandIns(c.Roster.File(), cells)
+	text, err := people.WithHandIns(gr.roster.File(), cells)
 	if err != nil {
 		return err
 	}
-	file := filepath.Join(c.Out, "roster.csv")
-	for n := 2; disk.Same(file, c.Options.Roster) || isStaffsFile(file); n++ {
-		file = filepath.Join(c.Out, fmt.Sprintf("roster-%d.csv", n))
+	file := filepath.Join(gr.Out, "roster.csv")
+	for n := 2; disk.Same(file, gr.Roster) || isStaffsFile(file); n++ {
+		file = filepath.Join(gr.Out, fmt.Sprintf("roster-%d.csv", n))
 	}
-	c.doubts.SuggestedRoster = filepath.Base(file)
-	c.Preview.proposal = fmt.Sprintf("%s is a copy of the roster with suggested matches for %d %s in the hand_in "+
+	gr.unsettled.SuggestedRoster = filepath.Base(file)
+	gr.Preview.Proposal = fmt.Sprintf("%s is a copy of the roster with suggested matches for %d %s in the hand_in "+
 		"column. It is only for this lab, so start each lab from your original roster. "+
 		"Check the matches, then use the copy as your roster: -roster %s",
 		file, students, format.Plural(students, "student"), format.Quote(file))
-	if err := c.keepEdits(file); err != nil {
+	if err := gr.keepEdits(file); err != nil {
 		return err
 	}
 	return disk.Replace(file, disk.FileMode, disk.Text(text))
@@ -51,13 +51,13 @@ func isStaffsFile(file string) bool {
 
 // keepEdits saves an earlier copy of the roster if it has hand_in cells that the new copy will lack, because the staff
 // may have typed them. It ignores cells that a newer upload has replaced since.
-func (c *Class) keepEdits(file string) error {
+func (gr *Grading) keepEdits(file string) error {
 	earlier, err := people.Read(file)
 	if err != nil {
 		return nil // there is no earlier roster
 	}
 	cells := make(map[string][]string) // by student
-	for _, p := range c.matching.Places {
+	for _, p := range gr.Class.Matching.Places {
 		cells[p.Student] = append(cells[p.Student], p.Row.HandIn)
 		for _, u := range p.Candidates {
 			if u == p.Suggested || p.Match != nil && u.IsOlderThan(p.Match.Version) {
@@ -71,11 +71,11 @@ func (c *Class) keepEdits(file string) error {
 	if !slices.ContainsFunc(earlier.Rows, isLost) {
 		return nil
 	}
-	saved := filepath.Join(c.Out, "earlier-roster.csv")
+	saved := filepath.Join(gr.Out, "earlier-roster.csv")
 	for n := 2; disk.Exists(saved); n++ {
-		saved = filepath.Join(c.Out, fmt.Sprintf("earlier-roster-%d.csv", n))
+		saved = filepath.Join(gr.Out, fmt.Sprintf("earlier-roster-%d.csv", n))
 	}
-	c.Preview.warnings = append(c.Preview.warnings, warning.SavedRoster.Textf("%s had other matches, so it was moved to %s. "+
+	gr.Preview.Warnings = append(gr.Preview.Warnings, warning.SavedRoster.Textf("%s had other matches, so it was moved to %s. "+
 		"If you entered them, pass that file with -roster", file, saved))
 	return disk.Rename(file, saved)
 }

@@ -123,7 +123,7 @@ func TestARefusedUploadCannotBeCorrectedOnceItIsReplaced(t *testing.T) {
 	stored := o.open(false)
 	g, err := stored.Find("ada")
 	require.NoError(t, err)
-	_, err = stored.ownFiles(&Class{Options: stored.Options, Lab: stored.Lab, course: o.course}, g)
+	_, err = stored.ownFiles(corrector{course: o.course, lab: stored.Lab, out: stored.Out}, g)
 	require.Error(t, err)
 }
 
@@ -145,7 +145,7 @@ func (o *office) asOfOlderGrader(files string) {
 	rec, err := record.Read(o.out)
 	require.NoError(o, err)
 	facts := rec.Submissions["ada"]
-	facts.Files = o.course.Date(intake.At(files), &o.course.Labs[0]).Digest
+	facts.Files = o.course.Inspect(intake.At(files), &o.course.Labs[0]).Digest
 	rec.Submissions["ada"] = facts
 	rec.Schema = 3
 	require.NoError(o, disk.WriteJSON(filepath.Join(o.out, record.File), rec))
@@ -157,10 +157,10 @@ func TestOnlyAnOlderReportMayHaveGradedAnotherVersion(t *testing.T) {
 	o.gradeCells("", "")
 	o.upload("../first", "TestGreets0B", 1)
 	hasGradedFiles := func() bool {
-		rec, err := record.Read(o.out)
+		options := Options{Lab: o.lab.Dir, Jobs: 1, Out: o.out, Paths: []string{filepath.Join(o.dir, "export")}, DryRun: true}
+		gr, err := Find(t.Context(), o.course, o.lab, options, withoutSandbox)
 		require.NoError(t, err)
-		c := &Class{Lab: &o.course.Labs[0], course: o.course, earlier: *rec}
-		return c.hasGradedFiles(o.course.Date(intake.At(filepath.Join(o.dir, "export/ada")), c.Lab))
+		return !gr.Class.Entry("ada").HasChanged()
 	}
 	o.asOfOlderGrader(filepath.Join(o.dir, "first"))
 	require.True(t, hasGradedFiles(), "the other version is still there")
@@ -171,18 +171,4 @@ func TestOnlyAnOlderReportMayHaveGradedAnotherVersion(t *testing.T) {
 	o.gradeCells("", "")
 	o.write("export/ada/greet (2).go", "package toy\n\nfunc Greet() int\n", semesterBegin)
 	require.False(t, hasGradedFiles(), "this version's report shows which file was graded")
-}
-
-func TestAnotherVersionOfTheSameUploadKeepsItsTime(t *testing.T) {
-	submitted := semesterBegin.UTC()
-	was := record.Submission{Files: "by its time", ByFileTimes: true, WorksheetTime: submitted.Format(time.DateTime)}
-	c := &Class{
-		earlier:        record.Record{Submissions: map[string]record.Submission{"ada": was}},
-		worksheetTimes: map[int]time.Time{0: submitted},
-		students:       make([]people.Team, 1),
-	}
-	h := intake.Source{ID: "ada", At: submitted, Digest: "by its name", UnreadWork: intake.UnreadWork{Why: "a.zip"}}
-	facts := record.Submission{Files: h.Digest}
-	require.Empty(t, c.settleTime(0, &h, &facts))
-	require.Equal(t, submitted, facts.At)
 }

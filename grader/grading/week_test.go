@@ -223,7 +223,7 @@ func (w *week) correct(s *submitter, fixed draft) {
 	if err != nil || !record.Submitted(g) {
 		return
 	}
-	c := &Class{Options: stored.Options, Lab: stored.Lab, course: w.course}
+	c := corrector{course: w.course, lab: stored.Lab, out: stored.Out}
 	by := &record.Correction{Reason: "fixed", When: time.Now()}
 	copied := filepath.Join(w.TempDir(), "copy")
 	h, err := stored.corrected(c, g, by, []string{w.write("mail/greet.go", fixed.text+"// fixed", w.anyTime())}, copied)
@@ -232,7 +232,7 @@ func (w *week) correct(s *submitter, fixed draft) {
 		return
 	}
 	by.Of += w.record().Submissions[record.Key(g)].UnreadWork.Upload // as in Stored.Correct
-	require.NoError(w, stored.replace(g, w.score(c, h), by, copied))
+	require.NoError(w, stored.replace(g, w.score(h), by, copied))
 	s.wasCorrected = true
 	if s.seen == s.uploads && w.record().Students[s.row].Submission != s.newestName {
 		// The staff have corrected an older upload. That only counts if they have also confirmed that upload.

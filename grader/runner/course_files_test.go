@@ -56,7 +56,7 @@ func TestChangesToCourseFiles(t *testing.T) {
 			intaketest.Zip(t, t.TempDir()+"/ada.zip", entries...),
 			intaketest.Tar(t, t.TempDir()+"/ada.tar.gz", entries...),
 		} {
-			warnings := course.Date(intake.At(path), &course.Labs[0]).Warnings
+			warnings := course.Inspect(intake.At(path), &course.Labs[0]).Warnings
 			if c.want == "" {
 				require.Empty(t, warnings, "%s: %s", path, c.text)
 				continue

@@ -55,7 +55,7 @@ func TestAFaultOfGitIsNeverAnAnswer(t *testing.T) {
 	faults := []string{"kill -9 $$", "echo 'fatal: unable to create thread: Try again' >&2; exit 128", "exit 1"}
 	failAt := unreliable(t, "git")
 	for _, path := range paths {
-		read := func() intake.Source { return course.Date(intake.At(path), &course.Labs[0]) }
+		read := func() intake.Source { return course.Inspect(intake.At(path), &course.Labs[0]) }
 		failAt(0, 0, ":")
 		want := read()
 		require.Empty(t, want.Faulty)
@@ -68,7 +68,7 @@ func TestAFaultOfGitIsNeverAnAnswer(t *testing.T) {
 			got := read()
 			require.True(t, got.Unread, "command %d: %s", n, got.Faulty)
 			require.Nil(t, got.History)
-			require.True(t, course.Date(got, &course.Labs[0]).Unread, "it stays unread although git works again")
+			require.True(t, course.Inspect(got, &course.Labs[0]).Unread, "it stays unread although git works again")
 		}
 	}
 }

@@ -25,7 +25,7 @@ func TestOnlyGradedFilesChangeTheDate(t *testing.T) {
 		"lab0-toy/given.go":       "package toy\n",
 		"old/lab0-toy/greet.go":   "package toy // old\n",
 	})
-	past := course.Date(intake.At(w.Dir), &lab).History
+	past := course.Inspect(intake.At(w.Dir), &lab).History
 	require.Equal(t, first, past.Since.ID)
 	require.Equal(t, past.Graph.Find(first).Work, past.Graph[0].Work)
 	require.Equal(t, past.Graph.Find(first).Version, past.Graph.Find(converted).Version)
@@ -41,5 +41,5 @@ func TestLateWorkOnTheGradedBranchIsNotMisplaced(t *testing.T) {
 	h := intake.At(w.Dir)
 	h.Revision.Name = w.Commit(1, map[string]string{"lab0-toy/greet.go": string(stubs["greet.go"])})
 	w.Commit(20, map[string]string{"lab0-toy/greet.go": "package toy // mine\n"})
-	require.Equal(t, []string{"counter.go was not submitted"}, course.Date(h, &course.Labs[0]).Warnings)
+	require.Equal(t, []string{"counter.go was not submitted"}, course.Inspect(h, &course.Labs[0]).Warnings)
 }

@@ -12,6 +12,7 @@ import (
 
 	"distlabs/grader/intake"
 	"distlabs/grader/internal/fault"
+	"distlabs/grader/internal/stubs"
 	"distlabs/grader/marks"
 	"distlabs/labrpc/source"
 )
@@ -42,7 +43,7 @@ func (c *Course) Read(from intake.Source, lab *marks.Lab) (*intake.Submission, e
 
 func (c *Course) read(from intake.Source, lab *marks.Lab) (*intake.Submission, error) {
 	labs := c.LabsOf(lab)
-	stubs, err := c.Stubs(lab)
+	stubFiles, err := c.Stubs(lab)
 	if err != nil {
 		return intake.Of(from.Student, nil), err
 	}
@@ -50,10 +51,10 @@ func (c *Course) read(from intake.Source, lab *marks.Lab) (*intake.Submission, e
 	for _, owner := range labs {
 		given = append(given, owner.Given...)
 	}
-	from = from.For(lab.Dirs()).WithStubs(stubs, given)
+	from = from.For(lab.Dirs()).WithStubs(stubFiles, given)
 	tree, commit, err := from.Read(c.Sandbox)
 	if err == nil {
-		err = tree.DropVersions(slices.Collect(maps.Values(stubs)))
+		err = tree.DropVersions(slices.Collect(maps.Values(stubFiles)))
 	}
 	if err != nil {
 		unreadWork := from.FindUnreadWork(tree, commit, err, nil)
@@ -91,7 +92,7 @@ func (c *Course) read(from intake.Source, lab *marks.Lab) (*intake.Submission, e
 	allUnwritten := make(map[string][]byte)
 	for _, owner := range labs {
 		files := lab.FilesOf(owner, sub.Files)
-		stubs, err := c.StubsOf(owner)
+		stubFiles, err := c.StubsOf(owner)
 		if err != nil {
 			return sub, err
 		}
@@ -101,7 +102,7 @@ func (c *Course) read(from intake.Source, lab *marks.Lab) (*intake.Submission, e
 		}
 		isNeeded := owner.Dir == lab.Dir || lab.RunsOnOthers()
 		if len(files) == 0 && !isNeeded {
-			addStubs(sub, lab, owner, stubs)
+			addStubs(sub, lab, owner, stubFiles)
 			continue
 		}
 		if len(files) == 0 || other != "" {
@@ -109,13 +110,13 @@ func (c *Course) read(from intake.Source, lab *marks.Lab) (*intake.Submission, e
 			if other == "" {
 				sub.Missing = append(sub.Missing, owner.Dir)
 			}
-			sub.Warnings = append(sub.Warnings, c.misnamed(owner, slices.Sorted(maps.Keys(stubs)), sub.LeftOut)...)
+			sub.Warnings = append(sub.Warnings, c.misnamed(owner, slices.Sorted(maps.Keys(stubFiles)), sub.LeftOut)...)
 		} else {
 			before := len(sub.StandIns)
-			addStubs(sub, lab, owner, stubs)
+			addStubs(sub, lab, owner, stubFiles)
 			for _, name := range sub.StandIns[before:] {
 				warnings := c.misnamed(owner, []string{name}, sub.LeftOut)
-				if warnings == nil && isForPart(stubs[name], required) {
+				if warnings == nil && isForPart(stubFiles[name], required) {
 					warnings = []string{name + " was not submitted"}
 					sub.Missing = append(sub.Missing, name)
 				}
@@ -127,16 +128,16 @@ func (c *Course) read(from intake.Source, lab *marks.Lab) (*intake.Submission, e
 		}
 		var unwritten map[string][]byte
 		if owner.Dir == lab.Dir {
-			unwritten = unwrittenStubs(sub, lab, stubs)
+			unwritten = unwrittenStubs(sub, lab, stubFiles)
 		}
-		if other != "" || unchanged(files, stubs) {
-			unwritten = stubs
+		if other != "" || stubs.AllUntouched(files, stubFiles) {
+			unwritten = stubFiles
 		}
 		for name, stub := range unwritten {
 			allUnwritten[lab.Named(owner, name)] = stub
 		}
-		if unchanged(files, stubs) {
-			places, late := from.Elsewhere(c.Sandbox, tree, commit, stubs)
+		if stubs.AllUntouched(files, stubFiles) {
+			places, late := from.Elsewhere(c.Sandbox, tree, commit, stubFiles)
 			sub.Warnings = append(sub.Warnings, workElsewhere(from, owner.Dir, places, late)...)
 		}
 	}
@@ -144,11 +145,11 @@ func (c *Course) read(from intake.Source, lab *marks.Lab) (*intake.Submission, e
 	for _, name := range sub.UnreadWork.Misplaced() {
 		base := path.Base(name)
 		hasStub := allUnwritten[base] != nil && sub.Files[base] != nil
-		if hasStub && !unchanged(lab.FilesOf(lab, sub.Files), stubs) { // the other cases have their warnings already
+		if hasStub && !stubs.AllUntouched(lab.FilesOf(lab, sub.Files), stubFiles) { // the other cases have their warnings already
 			sub.Warnings = append(sub.Warnings, fmt.Sprintf("%s was not graded, because it is outside the %s folder", name, lab.Dir))
 		}
 	}
-	from.ReadHistory(c.Sandbox, sub, stubs)
+	from.ReadHistory(c.Sandbox, sub, stubFiles)
 	if missing == nil {
 		return sub, nil
 	}
@@ -229,26 +230,26 @@ func buildable(base string, files map[string][]byte, named func(string) string) 
 	return name
 }
 
-// Date reads a submission before it is graded, and returns h with its commit time, warnings and digest filled
+// Inspect reads a submission before it is graded, and returns src with its commit time, warnings and digest filled
 // in. If there is nothing to grade, it sets Faulty to the reason.
-func (c *Course) Date(h intake.Source, lab *marks.Lab) intake.Source {
-	sub, err := c.Read(h, lab)
+func (c *Course) Inspect(src intake.Source, lab *marks.Lab) intake.Source {
+	sub, err := c.Read(src, lab)
 	if sub.Commit != nil {
-		h = h.AtCommit(*sub.Commit)
+		src = src.AtCommit(*sub.Commit)
 	}
-	h.Warnings = sub.Warnings
-	h.UnreadWork = sub.UnreadWork
-	h.Missing = sub.Missing
+	src.Warnings = sub.Warnings
+	src.UnreadWork = sub.UnreadWork
+	src.Missing = sub.Missing
 	if sub.Files != nil {
-		h.Digest = sub.Digest()
+		src.Digest = sub.Digest()
 	}
 	if rejection := new(marks.Rejection); errors.As(err, &rejection) {
-		h.Faulty = strings.Join(append([]string{rejection.Text}, rejection.Lines...), ". ")
+		src.Faulty = strings.Join(append([]string{rejection.Text}, rejection.Lines...), ". ")
 	} else if err != nil {
-		h.Faulty = err.Error()
+		src.Faulty = err.Error()
 	}
-	h.Unread = fault.Is(err)
-	return h
+	src.Unread = fault.Is(err)
+	return src
 }
 
 // Submission reads the submission at a path, or returns the reference if the path

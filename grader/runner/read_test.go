@@ -137,7 +137,7 @@ func TestRepositoryInARepository(t *testing.T) {
 		require.Equal(t, "no .go file of lab0-toy was submitted", rejection.Text)
 		require.Len(t, rejection.Lines, 1)
 		require.Contains(t, rejection.Lines[0], "git rm --cached lab0-toy && git add lab0-toy")
-		require.Contains(t, course.Date(intake.At(at), &course.Labs[0]).Faulty, rejection.Lines[0])
+		require.Contains(t, course.Inspect(intake.At(at), &course.Labs[0]).Faulty, rejection.Lines[0])
 	}
 
 	// The command works.

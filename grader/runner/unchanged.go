@@ -29,7 +29,7 @@ func (c *Course) Unchanged(sub *intake.Submission, lab *marks.Lab) (paths []stri
 	}
 	slices.Sort(paths)
 	own := lab.FilesOf(lab, sub.Files)
-	return paths, len(own) > 0 && unchanged(own, stubFiles), err
+	return paths, len(own) > 0 && stubs.AllUntouched(own, stubFiles), err
 }
 
 // isForPart reports whether a stub has a place for the code of one of the parts.
@@ -49,16 +49,6 @@ func unwrittenStubs(sub *intake.Submission, lab *marks.Lab, stubFiles map[string
 		}
 	}
 	return unwritten
-}
-
-// unchanged reports whether all files of a lab are stubs.
-func unchanged(files, stubFiles map[string][]byte) bool {
-	for name, text := range files {
-		if !stubs.Untouched(text, stubFiles[name]) {
-			return false
-		}
-	}
-	return true
 }
 
 // Attempts returns how far the student has got with each part of the lab. The result decides how a part is reported,

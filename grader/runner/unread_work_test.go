@@ -67,7 +67,7 @@ func TestUnreadWork(t *testing.T) {
 	} {
 		dir := t.TempDir()
 		intaketest.Write(t, dir, tc.files)
-		got := course.Date(intake.At(dir), lab).UnreadWork
+		got := course.Inspect(intake.At(dir), lab).UnreadWork
 		require.Contains(t, got.Why, tc.want, name)
 		require.Equal(t, tc.want == "", got == intake.UnreadWork{}, name)
 	}
@@ -307,7 +307,7 @@ func TestAVersionOutsideTheLabsFolderInARepository(t *testing.T) {
 	requireHeld := func(isHeld bool) {
 		t.Helper()
 		for _, at := range []string{w.Dir, w.Bare()} {
-			require.Equal(t, isHeld, course.Date(intake.At(at), lab).UnreadWork.Why != "", at)
+			require.Equal(t, isHeld, course.Inspect(intake.At(at), lab).UnreadWork.Why != "", at)
 		}
 	}
 	w.Commit(1, map[string]string{"lab0-toy/greet.go": work, "lab0-toy/counter.go": string(reference["counter.go"])})
@@ -337,7 +337,7 @@ func TestAnArchiveWithTheNameOfAFolder(t *testing.T) {
 			for _, form := range []string{"clone", "folder"} {
 				found, _, err := intake.Discover([]string{dir}, lab.Dirs())
 				require.NoError(t, err)
-				require.Equal(t, isHeld, course.Date(found[0], lab).UnreadWork.Why != "", "%s beside a %s", age, form)
+				require.Equal(t, isHeld, course.Inspect(found[0], lab).UnreadWork.Why != "", "%s beside a %s", age, form)
 				require.NoError(t, os.RemoveAll(filepath.Join(dir, "ada", ".git")))
 			}
 		}

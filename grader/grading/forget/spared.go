@@ -184,7 +184,7 @@ func (r *storedReport) hasGradedFiles(course *runner.Course) bool {
 	}
 	h, isFound := r.state.SubmissionOf(r.grade, lab)
 	graded := r.record.Submissions[record.Key(r.grade)].Files
-	return isFound && !h.IsRepository() && graded != "" && course.Date(h, lab).Digest == graded
+	return isFound && !h.IsRepository() && graded != "" && course.Inspect(h, lab).Digest == graded
 }
 
 // An origin says where a result's files came from.

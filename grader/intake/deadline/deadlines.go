@@ -36,7 +36,7 @@ type Deadline struct {
 	HandedIn bool      `json:"handed_in,omitempty"` // a list gives the student's submission time
 
 	// Listed holds the student's deadlines and submission times as the staff wrote them into their lists.
-	Listed string `json:"listed,omitempty"`
+	Listed Cells `json:"listed,omitempty"`
 
 	// Commit is the revision that the list of extensions forces, or "".
 	Commit string `json:"commit,omitempty"`
@@ -46,16 +46,22 @@ type Deadline struct {
 	Unconfirmed bool `json:"unconfirmed,omitempty"`
 }
 
-// Deadlines holds a class's deadlines, and messages about the lists that they come from.
+// Deadlines holds a class's deadlines, and remarks about the lists that they come from.
 type Deadlines struct {
-	Of        []Deadline // in the order of the students
-	Unknown   []string   // rows in the list of extensions that match no submission
-	Uncertain []string   // cases that the staff must decide
-	Unused    []string   // cells that have no effect, with the reason
-	Warnings  []string   // cells that count, but may have been misunderstood
+	Of []Deadline // in the order of the students
 
 	// Ambiguous maps a submission's index to a row in the list of extensions that also matches other students.
 	Ambiguous map[int]string
+
+	Remarks
+}
+
+// Remarks holds what the staff should know about their lists.
+type Remarks struct {
+	Unknown   []string // rows in the list of extensions that match no submission
+	Uncertain []string // cases that the staff must decide
+	Unused    []string // cells that have no effect, with the reason
+	Warnings  []string // cells that count, but may have been misunderstood
 
 	// Unmatched lists the rows in the list of extensions that weren't applied, because it is unclear whose they are or
 	// what they grant.

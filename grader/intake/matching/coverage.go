@@ -46,6 +46,10 @@ type Version struct {
 	Layout string `json:"layout,omitempty"`
 }
 
+// VersionKey returns the key under which a record stores an upload's version. It is a digest of the name, because the
+// version of an ungraded upload remains when its student is erased.
+func VersionKey(name string) string { return fmt.Sprintf("%.8x", sha256.Sum256([]byte(name+"\n"))) }
+
 // IsOlderThan reports whether a grading found v before another version. If one grading found both, their times decide.
 func (v Version) IsOlderThan(other Version) bool {
 	if !v.ListedAt.Equal(other.ListedAt) {

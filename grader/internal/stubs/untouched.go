@@ -23,6 +23,16 @@ func Untouched(file, stub []byte) bool {
 	}
 }
 
+// AllUntouched reports whether every file is still the stub with the same name.
+func AllUntouched(files, stubs map[string][]byte) bool {
+	for name, text := range files {
+		if !Untouched(text, stubs[name]) {
+			return false
+		}
+	}
+	return true
+}
+
 // Fingerprint returns a hash that is the same for two files exactly if [Untouched] is true for them.
 func Fingerprint(file []byte) string {
 	var tokens []byte

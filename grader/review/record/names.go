@@ -4,9 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"strings"
-	"time"
 
-	"distlabs/grader/internal/format"
 	"distlabs/grader/marks"
 )
 
@@ -43,16 +41,6 @@ func (r *Roster) Name(grades []*marks.Grade) {
 			grades[i].Roster = members
 		}
 	}
-}
-
-// Extended returns a line for each student with an extension in Moodle's grading worksheet: "NAME until TIME".
-func (r *Roster) Extended(zone *time.Location) (students []string) {
-	for _, row := range r.List().Rows {
-		if until, _ := row.Extended(zone); !until.IsZero() {
-			students = append(students, fmt.Sprintf("%s until %s", row, format.Time(until)))
-		}
-	}
-	return students
 }
 
 // An Absence is a student on the roster without a submission.

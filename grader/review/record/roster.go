@@ -56,9 +56,6 @@ func (r *Roster) File() string { return r.file }
 // Saved returns when the file was written. It cannot show anything that has happened since.
 func (r *Roster) Saved() time.Time { return r.savedAt }
 
-// Skipped returns the rows that are not students, with the reason.
-func (r *Roster) Skipped() []string { return r.List().Skipped }
-
 // match matches the roster to teams, without any earlier decisions.
 func (r *Roster) match(all []people.Team) *matching.Matching {
 	return matching.New(r.List().Rows, nil, all)

@@ -1,4 +1,4 @@
-package grading
+package class
 
 import (
 	"testing"
@@ -8,6 +8,7 @@ import (
 
 	"distlabs/grader/commits"
 	"distlabs/grader/intake"
+	"distlabs/grader/intake/deadline"
 	"distlabs/grader/marks"
 	"distlabs/grader/marks/markstest"
 )
@@ -15,6 +16,9 @@ import (
 func TestWarningAboutStoppedFetches(t *testing.T) {
 	lab := markstest.Toy()
 	lab.Late = marks.Late{PerDay: 1, Most: 2}
+	c := &Class{Inputs: Inputs{Lab: lab, Dates: new(deadline.Dates)}}
+	due := time.Date(2026, 11, 30, 23, 59, 59, 0, time.UTC)
+	noonOf := func(lateDay int) time.Time { return due.AddDate(0, 0, lateDay).Add(-12 * time.Hour) }
 	for name, tc := range map[string]struct {
 		lastFetch, closesAt time.Time
 		warnings            int
@@ -24,7 +28,7 @@ func TestWarningAboutStoppedFetches(t *testing.T) {
 		"after the closing time": {lastFetch: noonOf(8), closesAt: noonOf(7)},
 		"an hour ago":            {lastFetch: noonOf(10).Add(-time.Hour)},
 	} {
-		r := &repository{class: &Class{Lab: lab}, source: intake.Source{Deadline: gitDeadline}}
+		r := &Repository{entry: &Entry{Source: intake.Source{Deadline: due}, class: c}}
 		r.Rule = commits.Best
 		r.ClosesAt = tc.closesAt
 		r.Evidence = &commits.Evidence{ReadAt: noonOf(10), Fetches: []commits.Span{{First: noonOf(-1), Last: tc.lastFetch}}}

@@ -1,4 +1,4 @@
-package grading
+package class
 
 import (
 	"cmp"
@@ -10,13 +10,13 @@ import (
 	"distlabs/grader/marks/choose"
 )
 
-// derivedEvidence returns the evidence behind a grade in a report that doesn't store any.
-func (c *Class) derivedEvidence(earlier *marks.Grade) commits.Evidence {
-	was := c.earlier.Submissions[earlier.ID]
-	e := commits.Evidence{Head: earlier.Commit, ReadAt: calendar.Or(was.ReadAt, c.earlierTime)}
-	if choice := earlier.Choice; choice != nil {
+// derivedEvidence returns the evidence behind the last grade, if its report doesn't store any.
+func (r *Repository) derivedEvidence() commits.Evidence {
+	c, was, last := r.entry.class, r.entry.was, r.lastGrade
+	e := commits.Evidence{Head: last.Commit, ReadAt: calendar.Or(was.ReadAt, c.previous.GradedAt)}
+	if choice := last.Choice; choice != nil {
 		e.Head = cmp.Or(choice.Head, choice.Newer.ID, choice.Candidates[len(choice.Candidates)-1].Commit.ID)
-		for _, d := range choose.OpenDoubts(earlier) {
+		for _, d := range choose.OpenDoubts(last) {
 			if d.Kind == commits.Appeared || d.Kind == commits.Rewritten {
 				e.Earlier = append(e.Earlier, d)
 			} else if d.Kind == commits.Unmerged {
@@ -24,10 +24,10 @@ func (c *Class) derivedEvidence(earlier *marks.Grade) commits.Evidence {
 			}
 		}
 	}
-	wasEmpty := earlier.Files == nil && earlier.Withheld == 0
-	wasForced := was.ByCommitFlag || earlier.Choice != nil && earlier.Choice.Rule == commits.Forced
-	deadline := was.Deadline.At.Add(c.Grace)
-	if c.earlier.BeforeDeadline && e.ReadAt.After(deadline) && e.Head == earlier.Commit {
+	wasEmpty := last.Files == nil && last.Withheld == 0
+	wasForced := was.ByCommitFlag || last.Choice != nil && last.Choice.Rule == commits.Forced
+	deadline := was.Deadline.At.Add(c.Dates.Grace)
+	if c.previous.BeforeDeadline && e.ReadAt.After(deadline) && e.Head == last.Commit {
 		e.ReadAt = deadline.Add(time.Second) // that grading showed only the last on-time commit
 	}
 	if wasForced || e.Head == "" && !wasEmpty {
@@ -36,14 +36,14 @@ func (c *Class) derivedEvidence(earlier *marks.Grade) commits.Evidence {
 	return e
 }
 
-// keepKeys makes an earlier confirmation cover the same doubts, although an older grader described them differently. It
+// KeepKeys makes an earlier confirmation cover the same doubts, although an older grader described them differently. It
 // doesn't if the points have changed, because the staff confirmed other points.
-func (r *repository) keepKeys(g *marks.Grade) {
-	if r.earlier == nil || r.earlier.Choice == nil || r.earlier.Points != g.Points {
+func (r *Repository) KeepKeys(g *marks.Grade) {
+	if r.lastGrade == nil || r.lastGrade.Choice == nil || r.lastGrade.Points != g.Points {
 		return
 	}
-	was := r.earlier.Choice
-	for _, old := range choose.OpenDoubts(r.earlier) {
+	was := r.lastGrade.Choice
+	for _, old := range choose.OpenDoubts(r.lastGrade) {
 		key := old.Key()
 		old.KnownAs = ""
 		if n := len(old.Instead); old.Files != "" && n > 0 { // that grader may have counted line endings as changes

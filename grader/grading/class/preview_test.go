@@ -1,4 +1,4 @@
-package grading
+package class
 
 import (
 	"os"
@@ -13,19 +13,27 @@ import (
 	"distlabs/grader/intake"
 	"distlabs/grader/intake/deadline"
 	"distlabs/grader/intake/intaketest"
-	"distlabs/grader/intake/matching"
+	"distlabs/grader/marks/markstest"
 	"distlabs/grader/people"
 	"distlabs/grader/review/record"
-	"distlabs/grader/runner/runnertest"
 )
+
+// previewOf returns the preview of submissions whose contents and times are already known. file names the roster, or is "".
+func previewOf(t *testing.T, file string, sources []intake.Source) *Preview {
+	roster, err := record.ReadRoster(file)
+	require.NoError(t, err)
+	c := New(Inputs{Lab: markstest.Toy(), Dates: &deadline.Dates{Zone: "Europe/Berlin"}, Roster: roster.List()}, sources, nil)
+	for _, e := range c.Entries {
+		e.contents = e.Source
+	}
+	return c.Preview(nil)
+}
 
 // The preview has a line for each student, and lists everything that is late, missing, left
 // out or uncertain.
 func TestPreview(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "roster.csv")
 	require.NoError(t, os.WriteFile(file, []byte("Name,SID\nAda,1001\nCy,1003\nKim Lee,\nProf,\n,x\n"), 0o644))
-	roster, err := record.ReadRoster(file)
-	require.NoError(t, err)
 	due := time.Date(2026, 11, 30, 23, 59, 59, 0, time.UTC)
 	sources := []intake.Source{
 		{
@@ -46,11 +54,8 @@ func TestPreview(t *testing.T) {
 			Notes:    []string{"commit 1a2b"},
 		},
 	}
-	lab := runnertest.Toy(t).Labs[0]
-	p, err := newPreview(&lab, sources, roster, matching.New(roster.List().Rows, nil, intake.Teams(sources)),
-		&deadline.Dates{Zone: "Europe/Berlin"},
-		[]string{"essay.pdf is no submission"}, new(deadline.Deadlines))
-	require.NoError(t, err)
+	p := previewOf(t, file, sources)
+	p.LeftOut = []string{"essay.pdf is no submission"}
 	var out strings.Builder
 	require.NoError(t, p.Write(&out))
 	var lines []string
@@ -62,12 +67,12 @@ func TestPreview(t *testing.T) {
 		lines[uncertain])
 	require.Equal(t, []string{
 		"student identifiers submission submitted deadline late",
-		"Ada 1001, ada@example.org class/ada 2026-12-01 01:59 CET 1 h late",
-		"Cy 1003 none",
-		"Kim Lee uncertain",
-		"Prof none",
-		"x x none",
-		"Zoë class/zoe 2026-12-01 00:59 CET",
+		"Ada 1001, ada@example.org class/ada 2026-12-01 01:59 CET none 1 h late",
+		"Cy 1003 none none",
+		"Kim Lee uncertain none",
+		"Prof none none",
+		"x x none none",
+		"Zoë class/zoe 2026-12-01 00:59 CET none",
 		"",
 		"Zoë: commit 1a2b",
 		"left out: essay.pdf is no submission",
@@ -82,7 +87,7 @@ func TestPreview(t *testing.T) {
 		sources[i].Deadline = time.Time{}
 	}
 	out.Reset()
-	require.NoError(t, p.Summary(&out))
+	require.NoError(t, previewOf(t, file, sources).Summary(&out))
 	require.Contains(t, out.String(), "4 submissions, 0 late (there is no deadline: set it with -deadline); times")
 }
 
@@ -117,7 +122,7 @@ func TestPreviewOfMoodle(t *testing.T) {
 			for _, folder := range tc.folders {
 				intaketest.Write(t, dir, map[string]string{folder + "/counter.go": "package toy"})
 			}
-			lab := runnertest.Toy(t).Labs[0]
+			lab := markstest.Toy()
 			found, _, err := intake.Discover([]string{dir}, lab.Dirs())
 			require.NoError(t, err)
 			require.Len(t, found, len(tc.folders))
@@ -126,18 +131,14 @@ func TestPreviewOfMoodle(t *testing.T) {
 				file = filepath.Join(t.TempDir(), "roster.csv")
 				require.NoError(t, os.WriteFile(file, []byte(tc.roster), 0o644))
 			}
-			roster, err := record.ReadRoster(file)
-			require.NoError(t, err)
-			p, err := newPreview(&lab, found, roster, matching.New(roster.List().Rows, nil, intake.Teams(found)),
-				new(deadline.Dates), nil, new(deadline.Deadlines))
-			require.NoError(t, err)
+			p := previewOf(t, file, found)
 			if tc.warning == "" {
-				require.Empty(t, p.warnings)
-				require.Empty(t, p.others)
+				require.Empty(t, p.Warnings)
+				require.Empty(t, p.others())
 				return
 			}
-			require.Len(t, p.warnings, 1)
-			require.True(t, strings.HasPrefix(p.warnings[0].Text(), tc.warning), p.warnings[0])
+			require.Len(t, p.Warnings, 1)
+			require.True(t, strings.HasPrefix(p.Warnings[0].Text(), tc.warning), p.Warnings[0])
 		})
 	}
 }

@@ -1,4 +1,4 @@
-package grading
+package class
 
 import (
 	"time"
@@ -10,20 +10,20 @@ import (
 
 // periods returns the student's periods: the time before the deadline, each late day until the penalty reaches its
 // limit, the remaining time until submissions close, and the time after that.
-func (r *repository) periods(now time.Time) []commits.Period {
-	deadline := r.source.Deadline
+func (r *Repository) periods(now time.Time) []commits.Period {
+	deadline := r.entry.Source.Deadline
 	if deadline.IsZero() {
 		return []commits.Period{{End: commits.Never}}
 	}
-	all := []commits.Period{{End: deadline.Add(r.class.Grace)}}
+	all := []commits.Period{{End: deadline.Add(r.entry.class.Dates.Grace)}}
 	closing := calendar.Or(r.ClosesAt, commits.Never)
-	if r.class.BeforeDeadline {
+	if r.entry.class.Dates.BeforeDeadline {
 		closing = all[0].End
 	}
 	for last := all[0].End; last.Before(closing); last = all[len(all)-1].End {
 		day := calendar.LateDays(last.Add(time.Nanosecond), deadline)
 		end := calendar.EndOfLateDay(deadline, day)
-		if end.After(closing) || last.After(now) || !r.class.hasLateRule() || day > 1 && r.isPenaltyAtLimit(day-1) {
+		if end.After(closing) || last.After(now) || !r.entry.class.Lab.Late.HasRule() || day > 1 && r.isPenaltyAtLimit(day-1) {
 			end = closing
 		}
 		all = append(all, commits.Period{Day: day, End: end})
@@ -34,11 +34,9 @@ func (r *repository) periods(now time.Time) []commits.Period {
 	return all
 }
 
-func (c *Class) hasLateRule() bool { return c.Lab.Late.PerDay > 0 || c.Lab.Late.Until > 0 }
-
 // isPenaltyAtLimit reports whether being more than this many days late costs nothing extra.
-func (r *repository) isPenaltyAtLimit(days int) bool {
-	lab := r.class.Lab
+func (r *Repository) isPenaltyAtLimit(days int) bool {
+	lab := r.entry.class.Lab
 	if lab.Late.Most > 0 && days*lab.Late.PerDay >= lab.Late.Most {
 		return true
 	}
@@ -46,10 +44,10 @@ func (r *repository) isPenaltyAtLimit(days int) bool {
 	for _, part := range lab.Parts {
 		points += part.Points()
 	}
-	return r.penaltyAt(calendar.EndOfLateDay(r.source.Deadline, days)) >= points
+	return r.penaltyAt(calendar.EndOfLateDay(r.entry.Source.Deadline, days)) >= points
 }
 
 // penaltyAt returns the late penalty for work that was submitted at a time.
-func (r *repository) penaltyAt(at time.Time) int {
-	return r.class.Lab.Late.Charge(marks.Timing{At: at, Deadline: r.source.Deadline}).Cost
+func (r *Repository) penaltyAt(at time.Time) int {
+	return r.entry.class.Lab.Late.Charge(marks.Timing{At: at, Deadline: r.entry.Source.Deadline}).Cost
 }

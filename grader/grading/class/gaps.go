@@ -1,4 +1,4 @@
-package grading
+package class
 
 import (
 	"cmp"
@@ -7,7 +7,6 @@ import (
 	"slices"
 
 	"distlabs/grader/commits"
-	"distlabs/grader/intake"
 	"distlabs/grader/internal/calendar"
 	"distlabs/grader/internal/format"
 )
@@ -19,28 +18,26 @@ type fetchWarning struct {
 	isOnlyForDryRun bool // grading reports the same problem at the end
 }
 
-// recordFetchWarnings notes each submission's warnings for the record, and returns the warnings for the whole class.
-func (c *Class) recordFetchWarnings() (lines []string) {
+// noteFetchWarnings adds each entry's warnings to its facts, and returns the warnings for the whole class.
+func (c *Class) noteFetchWarnings() (lines []string) {
 	shared := make(map[string]fetchWarning)
 	students := make(map[string][]string)
-	for _, h := range c.Sources {
-		facts := c.submissions[h.ID]
-		for _, w := range c.fetchWarnings(h) {
+	for _, e := range c.Entries {
+		for _, w := range e.fetchWarnings() {
 			w = cmp.Or(shared[w.key], w)
 			shared[w.key] = w
 			if c.DryRun || !w.isOnlyForDryRun {
-				students[w.key] = append(students[w.key], format.Plain(h.Student))
+				students[w.key] = append(students[w.key], format.Plain(e.Source.Student))
 			}
 			if !w.isOnlyForDryRun {
-				facts.FetchWarnings = append(facts.FetchWarnings, w.before+"the repository"+w.after)
+				e.Facts.FetchWarnings = append(e.Facts.FetchWarnings, w.before+"the repository"+w.after)
 			}
 		}
-		c.submissions[h.ID] = facts
 	}
 	for _, key := range slices.Sorted(maps.Keys(students)) {
 		lines = append(lines, shared[key].before+format.List(students[key], 5)+shared[key].after)
 	}
-	for _, refused := range c.unseen.refused {
+	for _, refused := range c.Unseen.Refused {
 		lines = append(lines, format.Plain(fmt.Sprintf("grader fetch could not use %s. Any student's repository could be "+
 			"listed there, so grades for missing submissions will be held. Correct the list, run grader fetch, and grade again", refused)))
 	}
@@ -48,9 +45,9 @@ func (c *Class) recordFetchWarnings() (lines []string) {
 }
 
 // fetchWarnings returns the warnings about one submission.
-func (c *Class) fetchWarnings(h intake.Source) []fetchWarning {
+func (e *Entry) fetchWarnings() []fetchWarning {
 	const held = ". Until grader fetch succeeds, the affected grades will be held"
-	r, listing := c.repositories[h.ID], c.submissions[h.ID].Listing
+	r, listing := e.Repository, e.Facts.Listing
 	switch {
 	case listing.Conflict != "":
 		after := " (" + format.Plain(listing.Conflict) + "). The grade will be held until you correct the list and fetch again"
@@ -61,7 +58,7 @@ func (c *Class) fetchWarnings(h intake.Source) []fetchWarning {
 		return []fetchWarning{{key: "unfetched", before: noFetchFor, after: held, isOnlyForDryRun: true}}
 	case r == nil:
 		return nil
-	case c.hasLostRecord(h):
+	case e.hasLostRecord():
 		return []fetchWarning{{
 			key:    "unrecorded",
 			before: "the record of fetches is missing for ",
@@ -75,7 +72,7 @@ func (c *Class) fetchWarnings(h intake.Source) []fetchWarning {
 const noFetchFor = "there was no successful fetch for "
 
 // aboutGaps returns a warning for each gap in the fetches in which commit dates decide.
-func (r *repository) aboutGaps() (warnings []fetchWarning) {
+func (r *Repository) aboutGaps() (warnings []fetchWarning) {
 	if !r.Rule.NeedsPushTimes() {
 		return nil
 	}
@@ -114,7 +111,7 @@ func (r *repository) aboutGaps() (warnings []fetchWarning) {
 }
 
 // aboutStop returns a warning if the fetches stopped while work could still count.
-func (r *repository) aboutStop() []fetchWarning {
+func (r *Repository) aboutStop() []fetchWarning {
 	e := r.Evidence
 	if e.Fetches == nil || r.Rule == commits.Forced {
 		return nil
@@ -136,7 +133,7 @@ func (r *repository) aboutStop() []fetchWarning {
 }
 
 // endOf names the end of a period.
-func (r *repository) endOf(p commits.Period) string {
+func (r *Repository) endOf(p commits.Period) string {
 	switch {
 	case p.Day == 0:
 		return "the deadline"

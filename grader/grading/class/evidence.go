@@ -1,4 +1,4 @@
-package grading
+package class
 
 import (
 	"cmp"
@@ -14,7 +14,7 @@ import (
 	"distlabs/grader/internal/disk"
 	"distlabs/grader/marks"
 	"distlabs/grader/marks/choose"
-	"distlabs/grader/review/record"
+	"distlabs/grader/people"
 )
 
 // A clone holds the state of a repository at one moment, because a fetch may change it during the grading.
@@ -24,53 +24,56 @@ type clone struct {
 	fetches   []commits.Span
 	pulledAt  time.Time // see lastPull
 	recordErr error
-
-	classFetches []commits.Span // see Class.classFetches
 }
 
 // readClone reads a repository and its record of fetches. It also returns the submission after it was read.
-func (c *Class) readClone(ctx context.Context, h intake.Source) (intake.Source, *clone) {
-	if c.Regrades != "" {
-		return c.read(h), new(clone) // the report has the evidence
+func (c *Class) readClone(ctx context.Context, src intake.Source) (intake.Source, *clone) {
+	if c.IsRegrade {
+		return c.inspect(src), new(clone) // the report has the evidence
 	}
-	record, unlock, err := fetch.Open(ctx, h.Path)
+	record, unlock, err := fetch.Open(ctx, src.Path)
 	defer unlock()
 	found := &clone{readAt: time.Now(), fetches: record.Fetches, recordErr: err}
-	dated := c.read(h)
-	isCheckout := usesCheckout(h)
-	if isCheckout && dated.History == nil && !dated.Unread && record.Fetches != nil {
+	inspected := c.inspect(src)
+	isCheckout := usesCheckout(src)
+	if isCheckout && inspected.History == nil && !inspected.Unread && record.Fetches != nil {
 		// The server has no uncommitted changes. Git can report some anyway, for example because of .gitattributes.
-		h.Revision.Name = "HEAD"
-		dated = c.read(h)
+		src.Revision.Name = "HEAD"
+		inspected = c.inspect(src)
 	}
-	found.head = dated
-	if !isCheckout || !h.At.IsZero() || dated.History == nil {
-		found.head = c.readCommit(h, "HEAD")
+	found.head = inspected
+	if !isCheckout || !src.At.IsZero() || inspected.History == nil {
+		found.head = c.readCommit(src, "HEAD")
 	}
-	if dated.Unread {
-		found.head = dated
+	if inspected.Unread {
+		found.head = inspected
 	} else if found.head.Unread {
-		dated = found.head
+		inspected = found.head
 	}
 	if past := found.head.History; past != nil && record.Fetches != nil {
-		found.pulledAt = lastPull(h.Path, past.Commit.ID)
+		found.pulledAt = lastPull(src.Path, past.Commit.ID)
 	}
-	return dated, found
+	return inspected, found
 }
 
 // usesCheckout reports whether neither a name nor a time selects a submission's commit.
-func usesCheckout(h intake.Source) bool { return h.Revision.Name == "" && h.Revision.Before.IsZero() }
+func usesCheckout(src intake.Source) bool {
+	return src.Revision.Name == "" && src.Revision.Before.IsZero()
+}
 
 // classFetches returns the value for [commits.Evidence.ClassFetches]. It includes the clones that aren't being graded, so
 // that grading one student gives the same result as grading everyone.
 func (c *Class) classFetches() (joined []commits.Span) {
+	if !slices.ContainsFunc(c.Entries, func(e *Entry) bool { return e.clone != nil }) {
+		return nil
+	}
 	var all []commits.Span
-	for _, found := range c.clones { // these may be links to another folder
-		if found != nil {
-			all = append(all, found.fetches...)
+	for _, e := range c.Entries { // these may be links to another folder
+		if e.clone != nil {
+			all = append(all, e.clone.fetches...)
 		}
 	}
-	for _, folder := range c.classFolders() {
+	for _, folder := range classFolders(c.Paths, c.Sources()) {
 		for _, clone := range fetch.Clones(folder) {
 			var record fetch.Record
 			if disk.ReadJSON(fetchesFile(clone), &record) == nil { // a damaged record holds only its own student's grade
@@ -101,65 +104,41 @@ func lastOf(spans []commits.Span) time.Time {
 	return spans[len(spans)-1].Last
 }
 
-func (c *Class) read(h intake.Source) intake.Source { return c.reader().Date(h, c.Lab) }
-
 // readCommit reads a submission at a commit, and dates it by its history.
-func (c *Class) readCommit(h intake.Source, name string) intake.Source {
-	h.At = time.Time{}
-	h.Revision = intake.Revision{Name: name}
-	return c.read(h)
+func (c *Class) readCommit(src intake.Source, name string) intake.Source {
+	src.At = time.Time{}
+	src.Revision = intake.Revision{Name: name}
+	return c.inspect(src)
 }
 
-// earlierGrades returns the grades of the report that is being continued or regraded, by submission ID.
-func (c *Class) earlierGrades() map[string]*marks.Grade {
-	if c.succession == newTerm {
-		return nil
+// storedEvidence returns the evidence that the previous grading had. Its ReadAt is zero if that grading didn't show what
+// the clone had.
+func (r *Repository) storedEvidence() commits.Evidence {
+	e, last := r.entry, r.lastGrade
+	isMember := func(p people.Person) bool { return slices.ContainsFunc(e.Members, p.Is) }
+	switch {
+	case last != nil && last.Choice != nil && last.Choice.Evidence != nil:
+		return *last.Choice.Evidence
+	case last != nil:
+		return r.derivedEvidence()
+	case e.clone.fetches != nil: // we hadn't reached the server yet, which says nothing about the student
+	case slices.ContainsFunc(e.class.previous.Absent, isMember):
+		return commits.Evidence{ReadAt: e.class.previous.GradedAt} // the student had no repository
 	}
-	from := cmp.Or(c.Regrades, c.Out)
-	all, _ := record.ReadAll(from)        // this includes the students whom the last grading lacked
-	current, _ := record.ReadGrades(from) // an unfinished report has none
-	sameName := func(a marks.PartScore, b marks.Part) bool { return a.Name == b.Name }
-	grades := make(map[string]*marks.Grade)
-	for _, g := range slices.Concat(all, current) {
-		if g.Lab == c.Lab.Dir && (c.Regrades != "" || slices.EqualFunc(g.Parts, c.Lab.Parts, sameName)) {
-			grades[g.ID] = g
-		}
-	}
-	return grades
+	return commits.Evidence{}
 }
 
-// storedEvidence returns the evidence that the previous grading had for submission i. Its ReadAt is zero if that grading
-// didn't show what the clone had.
-func (r *repository) storedEvidence(i int) commits.Evidence {
-	c, earlier := r.class, r.earlier
-	if earlier == nil {
-		if c.clones[i].fetches != nil {
-			return commits.Evidence{} // we hadn't reached the server yet, which says nothing about the student
-		}
-		for _, s := range c.earlier.Students {
-			if s.Submission == "" && s.Unclear == "" && slices.ContainsFunc(c.Members[i], s.Identity().Is) {
-				return commits.Evidence{ReadAt: c.earlierTime} // the student had no repository
-			}
-		}
-		return commits.Evidence{}
-	}
-	if earlier.Choice != nil && earlier.Choice.Evidence != nil {
-		return *earlier.Choice.Evidence
-	}
-	return c.derivedEvidence(earlier)
-}
-
-// forRegrade returns the stored evidence with its gaps filled, and its head after it was read. dated is the commit that
+// forRegrade returns the stored evidence with its gaps filled, and its head after it was read. inspected is the commit that
 // counted.
-func (r *repository) forRegrade(e commits.Evidence, dated intake.Source) (_ commits.Evidence, head intake.Source) {
+func (r *Repository) forRegrade(e commits.Evidence, inspected intake.Source) (_ commits.Evidence, head intake.Source) {
 	e.ReadAt = calendar.Or(e.ReadAt, time.Now())
 	if e.Head != "" {
-		return e, r.class.readCommit(r.source, e.Head)
+		return e, r.entry.class.readCommit(r.entry.Source, e.Head)
 	}
-	if dated.History != nil && !wasEmpty(r.earlier) {
-		e.Head = dated.History.Commit.ID
+	if inspected.History != nil && !wasEmpty(r.lastGrade) {
+		e.Head = inspected.History.Commit.ID
 	}
-	return e, dated
+	return e, inspected
 }
 
 // wasEmpty reports whether a grade, which may be nil, has evidence that the repository had no commits.
@@ -173,7 +152,8 @@ func wasEmpty(g *marks.Grade) bool {
 }
 
 // withNewGrading returns the evidence for a new grading, given that of the previous one.
-func (r *repository) withNewGrading(was commits.Evidence, now *clone, dated intake.Source) commits.Evidence {
+func (r *Repository) withNewGrading(was commits.Evidence, inspected intake.Source, classFetches []commits.Span) commits.Evidence {
+	now := r.entry.clone
 	e := commits.Evidence{
 		ReadAt:   now.readAt,
 		Fetches:  mergeFetches(was.Fetches, now.fetches),
@@ -181,8 +161,8 @@ func (r *repository) withNewGrading(was commits.Evidence, now *clone, dated inta
 		OnTime:   cmp.Or(r.acceptedWork(), was.OnTime),
 		Earlier:  was.Earlier,
 
-		ClassFetchedAt: slices.MaxFunc([]time.Time{was.ClassFetchedAt, lastOf(now.classFetches)}, time.Time.Compare),
-		ClassFetches:   now.classFetches,
+		ClassFetchedAt: slices.MaxFunc([]time.Time{was.ClassFetchedAt, lastOf(classFetches)}, time.Time.Compare),
+		ClassFetches:   classFetches,
 	}
 	if e.ClassFetches == nil { // the clones were copied without their records
 		e.ClassFetches = was.ClassFetches
@@ -193,7 +173,7 @@ func (r *repository) withNewGrading(was commits.Evidence, now *clone, dated inta
 	if past := now.head.History; past != nil {
 		e.Head = past.Commit.ID
 	}
-	if past := dated.History; past != nil {
+	if past := inspected.History; past != nil {
 		for _, d := range past.Doubts {
 			if d.Kind == commits.Unmerged {
 				e.Unmerged = d.Detail
@@ -205,12 +185,12 @@ func (r *repository) withNewGrading(was commits.Evidence, now *clone, dated inta
 
 // gradingsUpTo returns what the gradings so far have seen, given the evidence of the last one. That grading is left out
 // if its clone is known to have been incomplete, never fetched, or no newer than the last fetch.
-func (r *repository) gradingsUpTo(was commits.Evidence) []commits.Span {
+func (r *Repository) gradingsUpTo(was commits.Evidence) []commits.Span {
 	all := slices.Clone(was.Gradings)
 	showsGap := func(d commits.Doubt) bool { return d.IsAboutClone() || d.Kind == commits.Unsearched }
-	wasIncomplete := r.earlier != nil && r.earlier.Choice != nil && slices.ContainsFunc(r.earlier.Choice.Doubts, showsGap)
+	wasIncomplete := r.lastGrade != nil && r.lastGrade.Choice != nil && slices.ContainsFunc(r.lastGrade.Choice.Doubts, showsGap)
 	sawOnlyLastFetch := was.Fetches != nil && was.Fetches[len(was.Fetches)-1].Commit == was.Head
-	wasUnfetched := r.class.earlier.Submissions[r.source.ID].Listing.IsUnfetched
+	wasUnfetched := r.entry.was.Listing.IsUnfetched
 	if was.ReadAt.IsZero() || wasIncomplete || wasUnfetched || sawOnlyLastFetch {
 		return all
 	}
@@ -245,18 +225,18 @@ func mergeFetches(stored, recorded []commits.Span) []commits.Span {
 }
 
 // acceptedWork returns the work that the previous grading counted as on time without a hold, or nil.
-func (r *repository) acceptedWork() *commits.Accepted {
-	g := r.earlier
+func (r *Repository) acceptedWork() *commits.Accepted {
+	g := r.lastGrade
 	if g == nil || g.Choice == nil || !g.Choice.Rule.FollowsDeadline() || len(choose.OpenDoubts(g)) > 0 {
 		return nil
 	}
-	facts := r.class.earlier.Submissions[g.ID]
+	facts := r.entry.was
 	if facts.Listing.IsUnfetched { // the missing fetches held the grade
 		return nil
 	}
 	deadline := facts.Deadline.At
 	for _, c := range slices.Backward(g.Choice.Candidates) {
-		if at := calendar.Or(c.At, c.Commit.At); c.Commit.ID != "" && !at.After(deadline.Add(r.class.Grace)) {
+		if at := calendar.Or(c.At, c.Commit.At); c.Commit.ID != "" && !at.After(deadline.Add(r.entry.class.Dates.Grace)) {
 			return &commits.Accepted{Commit: c.Commit.ID, Version: c.Version, At: at, Deadline: deadline}
 		}
 	}
@@ -265,8 +245,8 @@ func (r *repository) acceptedWork() *commits.Accepted {
 
 // readGraph reads the commits that the evidence mentions, and all branches. It adds to the evidence what the graph shows.
 // graded describes the forced commit or the head, and usually has the whole graph already.
-func (r *repository) readGraph(graded commits.History, head intake.Source) error {
-	c, e := r.class, r.Evidence
+func (r *Repository) readGraph(graded commits.History, head intake.Source) error {
+	c, e := r.entry.class, r.Evidence
 	graded.Others = []string{e.Head}
 	for _, s := range slices.Concat(e.Fetches, e.Gradings) {
 		graded.Others = append(graded.Others, s.Commit)
@@ -285,13 +265,13 @@ func (r *repository) readGraph(graded commits.History, head intake.Source) error
 		isComplete = false
 	}
 	if !isComplete {
-		stubs, err := c.reader().Stubs(c.Lab)
+		stubs, err := c.access.Course.Stubs(c.Lab)
 		if err != nil {
 			return err
 		}
-		h := r.source.For(c.Lab.Dirs())
-		h.History = &graded
-		if graded.Graph, err = h.Graph(c.Box, stubs); err != nil {
+		src := r.entry.Source.For(c.Lab.Dirs())
+		src.History = &graded
+		if graded.Graph, err = src.Graph(c.access.Box, stubs); err != nil {
 			return err
 		}
 	}
@@ -308,11 +288,11 @@ func (r *repository) readGraph(graded commits.History, head intake.Source) error
 
 // listBranches sets the evidence's branches from the graph. A regrade keeps the stored ones, unless the closing time has
 // moved, because work that was pushed since may then deserve to count.
-func (r *repository) listBranches() {
-	e, isRegrade := r.Evidence, r.class.Regrades != ""
+func (r *Repository) listBranches() {
+	e, isRegrade := r.Evidence, r.entry.class.IsRegrade
 	var was marks.Choice
-	if r.earlier != nil && r.earlier.Choice != nil {
-		was = *r.earlier.Choice
+	if r.lastGrade != nil && r.lastGrade.Choice != nil {
+		was = *r.lastGrade.Choice
 	}
 	hasNewClosingTime := isRegrade && !was.ClosesAt.Equal(r.ClosesAt)
 	if isRegrade && was.Evidence != nil && !hasNewClosingTime {
@@ -329,7 +309,7 @@ func (r *repository) listBranches() {
 }
 
 // versionAt returns a commit's version, or "" if the commit isn't in the graph.
-func (r *repository) versionAt(id string) string {
+func (r *Repository) versionAt(id string) string {
 	if n := r.graph.Find(id); n != nil {
 		return n.Version
 	}
@@ -337,16 +317,38 @@ func (r *repository) versionAt(id string) string {
 }
 
 // noteVanishedWork adds a doubt to the evidence if the commit that used to count can't be graded again.
-func (r *repository) noteVanishedWork() {
-	if r.earlier == nil || r.class.earlier.Submissions[r.earlier.ID].ByCommitFlag {
+func (r *Repository) noteVanishedWork() {
+	if r.lastGrade == nil || r.entry.was.ByCommitFlag {
 		return
 	}
-	counted := commits.Ref{ID: r.earlier.Commit}
-	if was := r.earlier.Choice; was != nil {
+	counted := commits.Ref{ID: r.lastGrade.Commit}
+	if was := r.lastGrade.Choice; was != nil {
 		counted = was.Candidates[was.Counted].Commit
 	}
 	if counted.ID != "" && r.versionAt(counted.ID) == "" {
-		vanished := commits.Doubt{Kind: commits.Rewritten, Commit: counted, Points: r.earlier.Points}
+		vanished := commits.Doubt{Kind: commits.Rewritten, Commit: counted, Points: r.lastGrade.Points}
 		r.Evidence.Earlier = append(slices.Clip(r.Evidence.Earlier), vanished)
 	}
+}
+
+// HasCompleteFetches reports whether the record of fetches shows everything that earlier gradings could have seen. That is
+// the case if the fetches ran without a gap from before the deadline until the last grading.
+func (r *Repository) HasCompleteFetches() bool {
+	gradedAt := r.entry.was.ReadAt
+	coveredUntil := calendar.Or(r.entry.Source.Deadline, gradedAt)
+	if gradedAt.IsZero() || r.Evidence == nil {
+		return false
+	}
+	for _, s := range r.Evidence.Fetches {
+		if s.First.After(coveredUntil) {
+			break
+		}
+		if end := s.Last.Add(commits.MaxGap); end.After(coveredUntil) {
+			coveredUntil = end
+		}
+		if !coveredUntil.Before(gradedAt) {
+			return true
+		}
+	}
+	return false
 }
