@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"distlabs/grader/grading"
-	"distlabs/grader/grading/class"
 	"distlabs/grader/intake"
+	"distlabs/grader/intake/class"
 	"distlabs/grader/intake/deadline"
 	"distlabs/grader/internal/format"
 	"distlabs/grader/interview"

@@ -10,10 +10,10 @@ import (
 	"time"
 
 	"distlabs/grader/grading"
+	"distlabs/grader/intake/doubt"
 	"distlabs/grader/internal/format"
 	"distlabs/grader/marks"
 	"distlabs/grader/review"
-	"distlabs/grader/review/doubt"
 	"distlabs/grader/review/record"
 	"distlabs/grader/runner"
 )

@@ -1,4 +1,4 @@
-// Package cli implements the commands of the grader, one in each file: grader soak is in soak.go.
+// Package cli implements the commands of the grader. Each begins in the file with its name, such as soak.go.
 //
 // A command is a struct whose fields are its flags, with a method Run. The struct commands in command_line.go lists
 // them all. Run may take a context.Context, the *runner.Course, the *Program and a scratchFolder, in any order.

@@ -17,8 +17,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"distlabs/grader/commits"
-	"distlabs/grader/grading/class"
 	"distlabs/grader/intake"
+	"distlabs/grader/intake/class"
 	"distlabs/grader/intake/deadline"
 	"distlabs/grader/intake/intaketest"
 	"distlabs/grader/internal/disk"

@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"distlabs/grader/commits"
-	"distlabs/grader/grading/class"
 	"distlabs/grader/intake"
+	"distlabs/grader/intake/class"
 	"distlabs/grader/marks"
 	"distlabs/grader/marks/choose"
 	"distlabs/grader/review/record"

@@ -8,8 +8,8 @@ import (
 	"slices"
 	"strings"
 
-	"distlabs/grader/grading/class"
 	"distlabs/grader/intake"
+	"distlabs/grader/intake/class"
 	"distlabs/grader/internal/disk"
 	"distlabs/grader/internal/stubs"
 	"distlabs/grader/marks"

@@ -13,8 +13,8 @@ import (
 	"context"
 	"slices"
 
-	"distlabs/grader/grading/class"
 	"distlabs/grader/intake"
+	"distlabs/grader/intake/class"
 	"distlabs/grader/internal/disk"
 	"distlabs/grader/internal/warning"
 	"distlabs/grader/marks"
@@ -145,7 +145,7 @@ func (gr *Grading) discover() (sources []intake.Source, unseen class.Unseen, err
 	case err != nil, gr.Out == "": // other commands need only the files
 		return sources, unseen, err
 	case gr.Regrades != "": // later fetches don't count
-		unseen = class.Unseen{Listings: make(map[string]record.Listing), Refused: gr.previous.record.RefusedLines}
+		unseen = class.Unseen{Listings: make(map[string]class.Listing), Refused: gr.previous.record.RefusedLines}
 		for id := range gr.Commits {
 			unseen.Listings[id] = gr.previous.record.Submissions[id].Listing
 		}

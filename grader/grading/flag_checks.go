@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"distlabs/grader/intake"
+	"distlabs/grader/intake/class"
 	"distlabs/grader/internal/calendar"
 	"distlabs/grader/internal/format"
 )
@@ -40,8 +40,10 @@ func (gr *Grading) checkLateRule() error {
 		return err
 	}
 	// The times in a worksheet or a list have no zone either, so the machine's zone matters only for Gradescope and git.
-	hasExactTime := func(src intake.Source) bool { return src.Gradescope || src.IsRepository() }
-	if gr.Zone+gr.CourseZone != "" || gr.Regrades != "" || !gr.Lab.Late.HasRule() || !slices.ContainsFunc(gr.Class.Sources(), hasExactTime) {
+	hasExactTime := slices.ContainsFunc(gr.Class.Entries, func(e *class.Entry) bool {
+		return e.Source.Gradescope || e.Source.IsRepository()
+	})
+	if gr.Zone+gr.CourseZone != "" || gr.Regrades != "" || !gr.Lab.Late.HasRule() || !hasExactTime {
 		return nil
 	}
 	inUTC, _ := calendar.ParseDeadline(gr.Deadline, time.UTC) // zero without a deadline

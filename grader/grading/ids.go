@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"distlabs/grader/grading/class"
 	"distlabs/grader/intake"
+	"distlabs/grader/intake/class"
 	"distlabs/grader/marks"
 	"distlabs/grader/people"
 )
@@ -49,7 +49,8 @@ func IndexOf(found []intake.Source, g *marks.Grade) int {
 	if i := slices.IndexFunc(found, hasID); i >= 0 {
 		return i
 	}
-	return slices.IndexFunc(found, func(src intake.Source) bool { return src.Student == g.Student && slices.Equal(src.People, g.People) })
+	hasNames := func(src intake.Source) bool { return src.Student == g.Student && slices.Equal(src.People, g.People) }
+	return slices.IndexFunc(found, hasNames)
 }
 
 // moodleNumber matches the number of the participant or group in the ID of a submission from Moodle.

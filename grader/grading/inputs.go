@@ -11,8 +11,8 @@ import (
 	"strings"
 	"time"
 
-	"distlabs/grader/grading/class"
 	"distlabs/grader/intake"
+	"distlabs/grader/intake/class"
 	"distlabs/grader/intake/deadline"
 	"distlabs/grader/internal/disk"
 	"distlabs/grader/internal/format"

@@ -63,7 +63,7 @@ func (k *State) newExtensions(rec *record.Record) (rows []record.Extension) {
 		if e.Until.IsZero() && e.HandedIn.IsZero() && e.Commit == "" {
 			continue
 		}
-		meant := u.Doubt.Students
+		meant := u.Obstacle.Students
 		if meant == nil {
 			meant = people.Lookalikes(u.Row, teams)
 		}
@@ -108,7 +108,7 @@ func newInRow(u deadline.UnmatchedRow, known []deadline.UnmatchedRow) record.Ext
 }
 
 func hasSameStudents(a, b deadline.UnmatchedRow) bool {
-	return slices.Equal(a.Doubt.Students, b.Doubt.Students) && (a.Doubt.Students != nil || a.Row.String() == b.Row.String())
+	return slices.Equal(a.Obstacle.Students, b.Obstacle.Students) && (a.Obstacle.Students != nil || a.Row.String() == b.Row.String())
 }
 
 // latestFor returns the latest deadline that some rows give the students of u, or zero.

@@ -8,6 +8,7 @@ import (
 	"distlabs/grader/intake"
 	"distlabs/grader/internal/disk"
 	"distlabs/grader/marks"
+	"distlabs/grader/marks/settings"
 	"distlabs/grader/review/record"
 	"distlabs/grader/runner"
 )
@@ -72,9 +73,9 @@ func restoreFinals(out string, r *record.Record) {
 		all, _ := record.ReadAll(out)
 		grades = append(grades, all...)
 	}
-	var setup record.Setup
+	var setup settings.Setup
 	if state, err := read(out); err == nil && len(grades) > 0 && !state.Sample {
-		setup = record.SetupOf(new(marks.Lab{Dir: state.Lab}).Of(grades[0]), nil, state.Settings)
+		setup = settings.SetupOf(new(marks.Lab{Dir: state.Lab}).Of(grades[0]), nil, state.Settings)
 	}
 	r.RestoreFinals(setup, grades, uploadedBases(out))
 }

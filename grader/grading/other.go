@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"distlabs/grader/grading/class"
+	"distlabs/grader/intake/class"
 	"distlabs/grader/intake/matching"
 	"distlabs/grader/internal/disk"
 	"distlabs/grader/internal/journal"

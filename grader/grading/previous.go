@@ -5,8 +5,8 @@ import (
 	"slices"
 	"time"
 
-	"distlabs/grader/grading/class"
 	"distlabs/grader/intake"
+	"distlabs/grader/intake/class"
 	"distlabs/grader/internal/disk"
 	"distlabs/grader/marks"
 	"distlabs/grader/people"
@@ -184,11 +184,11 @@ func (p *previous) renewDigests(was *record.Record, c *class.Class) {
 // recorded what earlier gradings saw in the clone. Without it, a backdated commit could pass as on time.
 //
 // It returns the facts about those that aren't in the class, whose students may return in a later grading.
-func (p *previous) noteLostEvidence(c *class.Class) map[string]record.Submission {
+func (p *previous) noteLostEvidence(c *class.Class) map[string]class.Facts {
 	for _, e := range c.Entries {
 		e.Facts.EvidenceLostAt = p.record.Submissions[e.Source.ID].EvidenceLostAt
 	}
-	ungraded := make(map[string]record.Submission)
+	ungraded := make(map[string]class.Facts)
 	for _, id := range p.repositoriesWithoutGrades(c) {
 		switch e := c.Entry(id); {
 		case e == nil:

@@ -10,9 +10,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"distlabs/grader/intake/doubt"
 	"distlabs/grader/marks"
 	"distlabs/grader/review"
-	"distlabs/grader/review/doubt"
 	"distlabs/grader/review/record"
 )
 

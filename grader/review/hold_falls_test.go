@@ -10,6 +10,7 @@ import (
 	"distlabs/grader/commits"
 	"distlabs/grader/marks"
 	"distlabs/grader/marks/choose"
+	"distlabs/grader/marks/settings"
 	"distlabs/grader/review"
 	"distlabs/grader/review/record"
 )
@@ -98,12 +99,12 @@ func TestWhichFallsAreHeld(t *testing.T) {
 			c.submit(c.ada, 0)
 		}, false},
 		"a test that the staff added": {func(c *toyClass) {
-			c.facts.Setup = record.Setup{Scoring: "other", Tests: []string{addedTest}}
+			c.facts.Setup = settings.Setup{Scoring: "other", Tests: []string{addedTest}}
 			c.addTest()
 			c.fail(c.ada, addedTest)
 		}, false},
 		"a stricter test, while the staff drop an added one": {func(c *toyClass) {
-			c.facts.Setup = record.Setup{Scoring: "other", Tests: []string{addedTest}}
+			c.facts.Setup = settings.Setup{Scoring: "other", Tests: []string{addedTest}}
 			stricter(c)
 		}, true},
 		"a resubmission": {func(c *toyClass) {

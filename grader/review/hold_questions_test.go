@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"distlabs/grader/commits"
+	"distlabs/grader/intake/class"
 	"distlabs/grader/intake/deadline"
 	"distlabs/grader/marks"
 	"distlabs/grader/marks/choose"
@@ -36,11 +37,11 @@ func violationOf(rule string) marks.Failure {
 func TestAnUnclearExtensionHoldsBackARepository(t *testing.T) {
 	lab := markstest.Toy()
 	perfect := toyGrade(lab, "ada", nil)
-	causeOf := func(g *marks.Grade, s record.Submission) Cause {
+	causeOf := func(g *marks.Grade, s class.Facts) Cause {
 		state := onPlatform{recorded: new(record.Student), grade: g, today: result{graded: true, submission: s}}
 		return questionsAbout(gradeFacts{onPlatform: state, lab: lab, class: new(record.Record)}).next().cause
 	}
-	today := record.Submission{Deadline: deadline.Deadline{Open: "the date cannot be read"}}
+	today := class.Facts{Deadline: deadline.Deadline{Open: "the date cannot be read"}}
 	require.Equal(t, noCause, causeOf(perfect, today), "it isn't a repository")
 	today.ReadAt = time.Now()
 	require.Equal(t, unclearExtension, causeOf(perfect, today))
@@ -51,6 +52,6 @@ func TestAnUnclearExtensionHoldsBackARepository(t *testing.T) {
 			Candidates: []marks.Candidate{{Scores: choose.ScoresOf(g)}},
 			Doubts:     []commits.Doubt{{Kind: commits.Extension}},
 		}
-		require.Equal(t, want, causeOf(g, record.Submission{}))
+		require.Equal(t, want, causeOf(g, class.Facts{}))
 	}
 }

@@ -4,11 +4,11 @@ import (
 	"fmt"
 	"slices"
 
+	"distlabs/grader/intake/doubt"
 	"distlabs/grader/internal/format"
 	"distlabs/grader/internal/warning"
 	"distlabs/grader/marks"
 	"distlabs/grader/marks/choose"
-	"distlabs/grader/review/doubt"
 	"distlabs/grader/review/record"
 )
 

@@ -71,9 +71,9 @@ type Remarks struct {
 // An UnmatchedRow is a row in the list of extensions that the staff must decide about.
 type UnmatchedRow struct {
 	Row      people.Row
-	Until    time.Time    // the latest deadline that it could give a student, or zero
-	HandedIn time.Time    // zero if the row has no submission time
-	Doubt    *sheet.Doubt // never nil
+	Until    time.Time       // the latest deadline that it could give a student, or zero
+	HandedIn time.Time       // zero if the row has no submission time
+	Obstacle *sheet.Obstacle // never nil
 }
 
 // A deadlineResolver holds the state of [Dates.Apply].
@@ -277,7 +277,7 @@ func (d *deadlineResolver) finish() error {
 		}
 		if e, ok := d.timeRows[i]; ok {
 			h.At = calendar.WithSecondsOf(h.Deadline, h.At)
-			doubtTime(h, e)
+			markUnsure(h, e)
 		}
 		h.Revision.Name = d.dates.Revision
 		if d.dates.BeforeDeadline && d.Of[i].Open == "" {

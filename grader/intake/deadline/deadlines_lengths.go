@@ -45,8 +45,8 @@ func (d *deadlineResolver) askAboutSums() {
 		}
 		first.Commit = ""
 		isInRoster := first.file != d.dates.Extensions
-		doubt := sheet.Doubt{Problem: problem, Students: []int{i}, IsSum: true, IsInRoster: isInRoster}
-		d.addUnmatched(entry{Row: first.Row, until: latest}, doubt)
+		obstacle := sheet.Obstacle{Problem: problem, Students: []int{i}, IsSum: true, IsInRoster: isInRoster}
+		d.addUnmatched(entry{Row: first.Row, until: latest}, obstacle)
 	}
 }
 

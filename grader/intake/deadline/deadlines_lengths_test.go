@@ -53,7 +53,7 @@ func TestSeveralExtensions(t *testing.T) {
 		}
 		require.Len(t, d.Unmatched, 1, tc.rows)
 		require.Equal(t, tc.sum, d.Unmatched[0].Until.Day(), tc.rows)
-		require.Equal(t, []int{1}, d.Unmatched[0].Doubt.Students, tc.rows)
+		require.Equal(t, []int{1}, d.Unmatched[0].Obstacle.Students, tc.rows)
 	}
 }
 

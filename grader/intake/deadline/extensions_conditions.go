@@ -24,24 +24,24 @@ func (f *extensionsFile) useUnderstood(e entry, line sheet.Line, found []int) er
 	}
 	unclear := entry{Row: e.Row}
 	unclear.Commit = ""
-	doubt := sheet.Doubt{Students: found, HasTimeOrCommit: !e.handedIn.IsZero() || e.Commit != ""}
+	obstacle := sheet.Obstacle{Students: found, HasTimeOrCommit: !e.handedIn.IsZero() || e.Commit != ""}
 
 	general := f.latestGeneral(found)
 	if until := f.endOf(e.Deadline, general); !general.IsZero() && until.Sub(general) >= time.Minute {
-		doubt.Conditions = append(f.unclearCells(line, until, found), f.blockTitles...)
-		if doubt.Conditions == nil {
-			doubt.Conditions = f.possibleRevocation(until, found)
+		obstacle.Conditions = append(f.unclearCells(line, until, found), f.blockTitles...)
+		if obstacle.Conditions == nil {
+			obstacle.Conditions = f.possibleRevocation(until, found)
 		}
 		if next := f.dates.Next; f.readsNotes() && next.After(general) && e.until.After(next) {
-			doubt.Conditions = append(doubt.Conditions, f.afterNextDeadline(e, general))
+			obstacle.Conditions = append(obstacle.Conditions, f.afterNextDeadline(e, general))
 		}
 	}
-	if doubt.Conditions != nil {
+	if obstacle.Conditions != nil {
 		unclear.until, e.until = e.until, time.Time{}
 		unclear.more, e.more = e.more, nil
 	}
 	if condition, isUnclear := f.checkRequestTime(e, line, found); isUnclear {
-		doubt.Conditions = append(doubt.Conditions, condition)
+		obstacle.Conditions = append(obstacle.Conditions, condition)
 		unclear.handedIn = e.handedIn
 		e.HandedIn, e.handedIn = f.secondTime(line)
 		if e.HandedIn != "" {
@@ -51,11 +51,11 @@ func (f *extensionsFile) useUnderstood(e entry, line sheet.Line, found []int) er
 	}
 
 	var problems []string
-	for _, c := range doubt.Conditions {
+	for _, c := range obstacle.Conditions {
 		problems = append(problems, c.String())
 	}
-	doubt.Problem = strings.Join(problems, " and ")
-	f.addUnmatched(unclear, doubt)
+	obstacle.Problem = strings.Join(problems, " and ")
+	f.addUnmatched(unclear, obstacle)
 	return f.useEntry(e, found)
 }
 
@@ -174,7 +174,7 @@ func (f *extensionsFile) possibleRevocation(until time.Time, students []int) []s
 func (f *extensionsFile) questionAbout(line sheet.Line, columns []int) *UnmatchedRow {
 	for k, u := range f.Unmatched {
 		isLeftOut := func(i int) bool {
-			return !slices.ContainsFunc(u.Doubt.Conditions, func(c sheet.Condition) bool {
+			return !slices.ContainsFunc(u.Obstacle.Conditions, func(c sheet.Condition) bool {
 				return c.Kind == sheet.ColumnWithTimes && c.At == i+1
 			})
 		}

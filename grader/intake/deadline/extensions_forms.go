@@ -60,7 +60,7 @@ func (f *extensionsFile) secondTime(line sheet.Line) (string, time.Time) {
 
 // warnAboutRequestTimes warns about the heading, unless the staff will be asked about it anyway.
 func (f *extensionsFile) warnAboutRequestTimes() {
-	isAsked := func(u UnmatchedRow) bool { return sheet.HasKind(u.Doubt.Conditions, sheet.RequestTime) }
+	isAsked := func(u UnmatchedRow) bool { return sheet.HasKind(u.Obstacle.Conditions, sheet.RequestTime) }
 	if !f.hasUnconfirmedTime || slices.ContainsFunc(f.Unmatched, isAsked) {
 		return
 	}

@@ -31,7 +31,7 @@ func effectsOf(t *testing.T, text string) string {
 	}
 	for _, u := range d.Unmatched {
 		effect := "?"
-		for _, i := range u.Doubt.Students {
+		for _, i := range u.Obstacle.Students {
 			effect = sources[i].Student + effect
 		}
 		if u.Until.Equal(calendar.Unlimited) {
@@ -139,6 +139,6 @@ func TestAnInvalidTimeAboveARostersHeadingsIsLeftToTheStaff(t *testing.T) {
 		d, err := dates.Apply([]intake.Source{{}}, []people.Team{{Names: []string{"ada"}, Rows: list.Rows[:1]}}, file)
 		require.NoError(t, err)
 		require.Len(t, d.Unmatched, 1)
-		require.Equal(t, []int{0}, d.Unmatched[0].Doubt.Students)
+		require.Equal(t, []int{0}, d.Unmatched[0].Obstacle.Students)
 	}
 }

@@ -11,8 +11,8 @@ import (
 	"strings"
 )
 
-// A Doubt says why a row couldn't be applied. The zero value means that its only fault is to match nobody.
-type Doubt struct {
+// An Obstacle says why a row couldn't be applied. The zero value means that its only fault is to match nobody.
+type Obstacle struct {
 	Problem     string
 	Students    []int // the indexes of the students whose row it may be, or nil if it could be anyone's
 	IsAmbiguous bool  // it is an ordinary row that matches several students

@@ -5,7 +5,9 @@ import (
 	"slices"
 	"time"
 
+	"distlabs/grader/intake/class"
 	"distlabs/grader/marks"
+	"distlabs/grader/marks/settings"
 )
 
 // The staff repeat a grading to pick up late work. If a test or the version of Go has changed in the meantime, the same
@@ -13,12 +15,12 @@ import (
 
 // A Final describes a grade that was final, or that the staff have accepted. It is never modified.
 type Final struct {
-	Points  int    `json:"points"`
-	Max     int    `json:"max,omitempty"`
-	Files   string `json:"files,omitempty"`   // see [Submission.Files]
-	Commit  string `json:"commit,omitempty"`  // "" if the files aren't from a commit, or if it is not known
-	Scoring string `json:"scoring,omitempty"` // see [Basis.Scoring]
-	Setup   Setup  `json:"setup,omitzero"`
+	Points  int            `json:"points"`
+	Max     int            `json:"max,omitempty"`
+	Files   string         `json:"files,omitempty"`   // see [class.Facts.Files]
+	Commit  string         `json:"commit,omitempty"`  // "" if the files aren't from a commit, or if it is not known
+	Scoring string         `json:"scoring,omitempty"` // see [Basis.Scoring]
+	Setup   settings.Setup `json:"setup,omitzero"`
 
 	Deadline time.Time `json:"deadline,omitzero"` // the student's own; zero if there was none
 
@@ -40,7 +42,7 @@ func (r *Record) finalOf(g *marks.Grade, was *Final) *Final {
 	f := &Final{
 		Points:  g.Points,
 		Max:     g.Max,
-		Files:   s.contents(),
+		Files:   contentsOf(s),
 		Commit:  g.Commit,
 		Scoring: r.BasisOf(g).Scoring,
 		Setup:   s.Setup,
@@ -78,8 +80,8 @@ func (f *Final) isAbove(g *marks.Grade) bool {
 	return g.Points < f.Points || f.Max > 0 && g.Points*f.Max < f.Points*g.Max
 }
 
-// contents returns the value for [Final.Files]. A refused upload has no graded files, but a later one still differs.
-func (s Submission) contents() string { return cmp.Or(s.Files, s.UnreadWork.Upload) }
+// contentsOf returns the value for [Final.Files]. A refused upload has no graded files, but a later one still differs.
+func contentsOf(s class.Facts) string { return cmp.Or(s.Files, s.UnreadWork.Upload) }
 
 const wholeShare = 1000
 
@@ -119,7 +121,7 @@ func (r *Record) fellWithDeadline(was *Final, lab *marks.Lab, g *marks.Grade) bo
 		return false
 	}
 	before := lab.Late.Charge(marks.Timing{At: g.Timing().At, Deadline: was.Deadline})
-	return before.Compare(g.Charge()) > 0 || now.ByDeadline && now.contents() != was.Files
+	return before.Compare(g.Charge()) > 0 || now.ByDeadline && contentsOf(now) != was.Files
 }
 
 // carryFinals gives each student the last final grade from an earlier record. A student who has none shares a partner's.
@@ -145,7 +147,7 @@ func (r *Record) carryFinals(earlier *Record) {
 // student or the staff have caused that.
 func (r *Record) fallFrom(was *Final, lab *marks.Lab, g *marks.Grade) *Fall {
 	now := r.Submissions[Key(g)]
-	same := was.resultOfFiles(g, now.contents())
+	same := was.resultOfFiles(g, contentsOf(now))
 	if !was.isAbove(g) || same == nil || now.Setup.IsZero() {
 		return nil
 	}

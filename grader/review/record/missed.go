@@ -80,7 +80,7 @@ func firstSkipped(c *marks.Choice) time.Time {
 }
 
 // MissedDeadline returns the class's deadline if at least four in five submissions with work had none before the closing
-// time, and the staff haven't confirmed it. Otherwise it returns nil. It reads [Submission.WorkAt].
+// time, and the staff haven't confirmed it. Otherwise it returns nil. It reads [class.Facts.WorkAt].
 //
 // The submissions of earlier gradings count too, so a batch of stragglers raises no question. A submission with an
 // unknown time, or one that is in time only because of an extension, shows nothing about the class's deadline. If all

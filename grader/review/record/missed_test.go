@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"distlabs/grader/intake/class"
 	"distlabs/grader/intake/deadline"
 	"distlabs/grader/marks"
 	"distlabs/grader/marks/markstest"
@@ -26,13 +27,13 @@ type timedWork struct {
 // recordOf returns the record after a grading, and its results. The students are numbered from first.
 func recordOf(earlier *Record, first int, class ...timedWork) (*Record, []*marks.Grade) {
 	lab := markstest.Toy()
-	r := &Record{Submissions: make(map[string]Submission)}
+	r := &Record{Submissions: make(map[string]class.Facts)}
 	var grades []*marks.Grade
 	for i, w := range class {
 		name := fmt.Sprint("student ", first+i)
 		g := marks.Score(lab, marks.Submitted{Student: name}, marks.Plan{}, nil, nil, nil)
 		g.AllStubs = w.isStubs
-		s := Submission{Deadline: deadline.Deadline{At: missedAt.AddDate(0, 0, w.extension)}}
+		s := class.Facts{Deadline: deadline.Deadline{At: missedAt.AddDate(0, 0, w.extension)}}
 		if !w.isUntimed {
 			g.Lateness = &marks.Lateness{HandedIn: missedAt.AddDate(0, 0, w.day).Format(time.RFC3339)}
 		}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"distlabs/grader/marks"
+	"distlabs/grader/marks/settings"
 )
 
 // LacksFinals reports whether the record is from a version that didn't store [Student.Final].
@@ -19,7 +20,7 @@ func (r *Record) LacksFinals() bool {
 // RestoreFinals derives [Student.Final] from what such a version has stored. grades holds all results in the report,
 // including those that the last export lacked. uploaded holds the basis of each student's last row for a platform, by
 // the student's key.
-func (r *Record) RestoreFinals(setup Setup, grades []*marks.Grade, uploaded map[string]Basis) {
+func (r *Record) RestoreFinals(setup settings.Setup, grades []*marks.Grade, uploaded map[string]Basis) {
 	for key, s := range r.Submissions {
 		s.Setup = setup
 		r.Submissions[key] = s

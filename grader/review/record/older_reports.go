@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 
+	"distlabs/grader/intake/class"
 	"distlabs/grader/intake/deadline"
 	"distlabs/grader/internal/format"
 	"distlabs/grader/marks"
@@ -42,7 +43,7 @@ type Old struct {
 func (o Old) Record() *Record {
 	r := &Record{
 		Lab:         o.Lab.Dir,
-		Submissions: make(map[string]Submission),
+		Submissions: make(map[string]class.Facts),
 		LateDigest:  lateDigest(o.Lab, o.Dates),
 		HasTimeList: o.Dates.Extensions != "",
 	}

@@ -3,6 +3,7 @@ package record
 import (
 	"maps"
 
+	"distlabs/grader/intake/class"
 	"distlabs/grader/intake/deadline"
 	"distlabs/grader/intake/matching"
 	"distlabs/grader/marks"
@@ -33,7 +34,7 @@ type Inputs struct {
 	Dates    deadline.Dates     // for the deadlines of students without a submission
 	Column   string             // the assignment in Canvas's gradebook; if "", it is found by the lab's title
 
-	Submissions  map[string]Submission // see the fields of [Record]
+	Submissions  map[string]class.Facts // see the fields of [Record]
 	RefusedLines []string
 	Unsettled    Unsettled
 

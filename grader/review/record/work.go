@@ -20,7 +20,7 @@ type Work struct {
 	StubFunctions []string `json:"stub_functions,omitempty"`
 
 	Submission string    `json:"submission"`       // see [Basis.Submission]
-	Files      string    `json:"files,omitempty"`  // see [Submission.Files]
+	Files      string    `json:"files,omitempty"`  // see [class.Facts.Files]
 	Commit     string    `json:"commit,omitempty"` // "" if the files aren't from a commit, or if it is not known
 	At         time.Time `json:"at,omitzero"`      // when the files were submitted; zero if it is not known
 }

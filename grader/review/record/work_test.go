@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"distlabs/grader/commits"
+	"distlabs/grader/intake/class"
 	"distlabs/grader/marks"
 	"distlabs/grader/marks/markstest"
 )
@@ -33,10 +34,10 @@ func lostAfter(versions ...version) []string {
 		if v.rule != "" {
 			g.Choice = &marks.Choice{Rule: v.rule, Candidates: make([]marks.Candidate, 1)}
 		}
-		facts := Submission{Files: digest(i), ByCommitFlag: v.forced, ByDeadline: v.rule.FollowsDeadline()}
+		facts := class.Facts{Files: digest(i), ByCommitFlag: v.forced, ByDeadline: v.rule.FollowsDeadline()}
 		r := &Record{
 			Students:    []*Student{{Name: "ada", Submission: Key(g)}},
-			Submissions: map[string]Submission{Key(g): facts},
+			Submissions: map[string]class.Facts{Key(g): facts},
 			LateDigest:  v.lateDigest,
 		}
 		r.Continue(earlier)

@@ -206,7 +206,8 @@ func (r *Repository) addEarlierWork(options []commits.Option) (added []commits.O
 // readVersion reads one of the submission's commits. It starts no git processes if inspected, which was read already, has the
 // same commit and no messages that could depend on the version's time.
 func (r *Repository) readVersion(version, inspected intake.Source) intake.Source {
-	if inspected.History == nil || inspected.History.Commit.ID != version.Revision.Name || inspected.Faulty != "" || inspected.Warnings != nil {
+	isSameCommit := inspected.History != nil && inspected.History.Commit.ID == version.Revision.Name
+	if !isSameCommit || inspected.Faulty != "" || inspected.Warnings != nil {
 		return r.entry.class.inspect(version)
 	}
 	inspected.At = version.At.In(r.zone())
@@ -237,7 +238,8 @@ func (r *Repository) at(option commits.Option) intake.Source {
 	src := r.entry.Source
 	src.Revision = intake.Revision{Name: option.Commit.ID}
 	src.At = calendar.Or(src.At, option.At.In(r.zone()))
-	if due := src.Deadline.Add(r.entry.class.Dates.Grace); r.Rule.FollowsDeadline() && !option.At.After(due) && !option.Commit.At.After(due) {
+	due := src.Deadline.Add(r.entry.class.Dates.Grace)
+	if r.Rule.FollowsDeadline() && !option.At.After(due) && !option.Commit.At.After(due) {
 		src.Revision.Before = due // so that a warning about stubs can say which work came later
 	}
 	return src

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"distlabs/grader/intake"
+	"distlabs/grader/intake/doubt"
 	"distlabs/grader/intake/fetch"
 	"distlabs/grader/internal/calendar"
 	"distlabs/grader/internal/disk"
@@ -18,7 +19,6 @@ import (
 	"distlabs/grader/internal/warning"
 	"distlabs/grader/marks"
 	"distlabs/grader/people"
-	"distlabs/grader/review/doubt"
 )
 
 // noteDoubts adds the doubts to each entry's facts.

@@ -12,7 +12,6 @@ import (
 	"distlabs/grader/internal/format"
 	"distlabs/grader/internal/warning"
 	"distlabs/grader/people"
-	"distlabs/grader/review/record"
 )
 
 // A deduction for lateness needs evidence that these files came late. An export and a worksheet are separate downloads,
@@ -83,7 +82,7 @@ func (e *Entry) chooseTime() string {
 }
 
 // compareListedFiles notes whether an unchanged "handed in" time was entered for other files.
-func compareListedFiles(facts *record.Submission, was record.Submission) {
+func compareListedFiles(facts *Facts, was Facts) {
 	listed := was.ListedFiles
 	if listed == "" && !was.StaleList {
 		listed = was.Files

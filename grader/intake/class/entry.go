@@ -10,7 +10,6 @@ import (
 	"distlabs/grader/intake/matching"
 	"distlabs/grader/marks"
 	"distlabs/grader/people"
-	"distlabs/grader/review/record"
 )
 
 // An Entry holds everything that is known about one submission.
@@ -23,12 +22,12 @@ type Entry struct {
 	Team    people.Team     // the authors, with the roster's identifiers and rows
 	Members []people.Person // the authors as the roster names them; nil if it lists none of them
 
-	Facts      record.Submission // including the deadline, and where it comes from
-	Repository *Repository       // nil unless the files come from a commit
-	Corrected  *marks.Corrected  // nil unless a corrected copy is graded; see [Entry.Correct]
+	Facts      Facts            // including the deadline, and where it comes from
+	Repository *Repository      // nil unless the files come from a commit
+	Corrected  *marks.Corrected // nil unless a corrected copy is graded; see [Entry.Correct]
 
 	class *Class
-	was   record.Submission // what the last grading stored
+	was   Facts // what the last grading stored
 
 	// These are observations, which never change once they are made.
 	found         intake.Source // as the export has it, before any list applies

@@ -15,14 +15,17 @@ import (
 	"distlabs/grader/intake/intaketest"
 	"distlabs/grader/marks/markstest"
 	"distlabs/grader/people"
-	"distlabs/grader/review/record"
 )
 
 // previewOf returns the preview of submissions whose contents and times are already known. file names the roster, or is "".
 func previewOf(t *testing.T, file string, sources []intake.Source) *Preview {
-	roster, err := record.ReadRoster(file)
-	require.NoError(t, err)
-	c := New(Inputs{Lab: markstest.Toy(), Dates: &deadline.Dates{Zone: "Europe/Berlin"}, Roster: roster.List()}, sources, nil)
+	roster := new(people.List)
+	if file != "" {
+		var err error
+		roster, err = people.Read(file)
+		require.NoError(t, err)
+	}
+	c := New(Inputs{Lab: markstest.Toy(), Dates: &deadline.Dates{Zone: "Europe/Berlin"}, Roster: roster}, sources, nil)
 	for _, e := range c.Entries {
 		e.contents = e.Source
 	}

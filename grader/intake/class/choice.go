@@ -9,11 +9,10 @@ import (
 	"distlabs/grader/intake"
 	"distlabs/grader/internal/format"
 	"distlabs/grader/marks/choose"
-	"distlabs/grader/review/record"
 )
 
 // facts returns the entry's facts with the files that count.
-func (r *Repository) facts() record.Submission {
+func (r *Repository) facts() Facts {
 	facts, was := r.entry.Facts, r.entry.was
 	facts.ByDeadline = r.Rule.FollowsDeadline()
 	facts.Files = r.Candidates[r.Counted].Files

@@ -1,10 +1,11 @@
-package record
+package settings
 
 import (
+	"crypto/sha256"
+	"fmt"
 	"slices"
 
 	"distlabs/grader/marks"
-	"distlabs/grader/marks/settings"
 	"distlabs/labrpc/course"
 )
 
@@ -19,7 +20,7 @@ type Setup struct {
 
 // SetupOf returns the setup of a grading. lab holds only the graded parts, and table holds the labs as labs.go has them.
 // stated may be nil.
-func SetupOf(lab *marks.Lab, table []marks.Lab, stated *settings.Course) (s Setup) {
+func SetupOf(lab *marks.Lab, table []marks.Lab, stated *Course) (s Setup) {
 	var scoring []any
 	if own := stated.Lab(lab.Dir); own != nil {
 		isGraded := func(name string) bool {
@@ -39,7 +40,7 @@ func SetupOf(lab *marks.Lab, table []marks.Lab, stated *settings.Course) (s Setu
 			}
 		}
 	}
-	s.Scoring = digest(scoring...)
+	s.Scoring = fmt.Sprintf("%.8x", sha256.Sum256(fmt.Appendln(nil, scoring...)))
 	return s
 }
 

@@ -11,7 +11,6 @@ import (
 	"distlabs/grader/intake"
 	"distlabs/grader/intake/fetch"
 	"distlabs/grader/internal/disk"
-	"distlabs/grader/review/record"
 )
 
 // A repository that we failed to fetch tells us nothing about its student, so it must not look like a missing
@@ -19,14 +18,14 @@ import (
 
 // Unseen describes what the lists of repositories name, but the clones may lack.
 type Unseen struct {
-	Listings map[string]record.Listing // by submission ID
-	Refused  []string                  // the lines that fetch has refused, which could be anybody's
+	Listings map[string]Listing // by submission ID
+	Refused  []string           // the lines that fetch has refused, which could be anybody's
 }
 
 // FindUnseen reads the lists of repositories beside the submissions, which were found in paths. isComplete is true if
 // the staff have said that these are all submissions.
 func FindUnseen(paths []string, sources []intake.Source, isComplete bool) (Unseen, error) {
-	u := Unseen{Listings: make(map[string]record.Listing)}
+	u := Unseen{Listings: make(map[string]Listing)}
 	has := func(id string) bool {
 		return slices.ContainsFunc(sources, func(src intake.Source) bool { return src.ID == id })
 	}
@@ -44,9 +43,9 @@ func FindUnseen(paths []string, sources []intake.Source, isComplete bool) (Unsee
 		isWhole := isNamed || isComplete || len(sources) > 1 && !slices.ContainsFunc(fetch.Clones(folder), isSkipped)
 		for _, name := range slices.Concat(listed.Uncloned, listed.Unrecorded) {
 			if has(name) {
-				u.Listings[name] = record.Listing{IsUnfetched: true}
+				u.Listings[name] = Listing{IsUnfetched: true}
 			} else if isWhole {
-				u.Listings[name] = record.Listing{MissingClone: filepath.Join(folder, name)}
+				u.Listings[name] = Listing{MissingClone: filepath.Join(folder, name)}
 			}
 		}
 		for name, lines := range listed.Ambiguous {
@@ -88,7 +87,7 @@ func classFolders(paths []string, sources []intake.Source) []string {
 }
 
 // listingOf returns a submission's listing. If it has kept an old ID, the list has the folder's new name.
-func (u Unseen) listingOf(src intake.Source) record.Listing {
+func (u Unseen) listingOf(src intake.Source) Listing {
 	return cmp.Or(u.Listings[src.ID], u.Listings[filepath.Base(src.Path)])
 }
 

@@ -22,7 +22,6 @@ import (
 	"distlabs/grader/internal/format"
 	"distlabs/grader/marks"
 	"distlabs/grader/people"
-	"distlabs/grader/review/record"
 	"distlabs/grader/sandbox"
 )
 
@@ -85,11 +84,11 @@ type Course interface {
 // Previous holds what earlier gradings knew. Without any, it is zero.
 type Previous struct {
 	GradedAt       time.Time
-	Facts          map[string]record.Submission // by submission ID
-	Grades         map[string]*marks.Grade      // by submission ID; only repositories need them
-	Versions       map[string]matching.Version  // by [matching.VersionKey]
-	Absent         []people.Person              // the students who had clearly submitted nothing
-	BeforeDeadline bool                         // the deadlines selected the commits
+	Facts          map[string]Facts            // by submission ID
+	Grades         map[string]*marks.Grade     // by submission ID; only repositories need them
+	Versions       map[string]matching.Version // by [matching.VersionKey]
+	Absent         []people.Person             // the students who had clearly submitted nothing
+	BeforeDeadline bool                        // the deadlines selected the commits
 
 	// PastDeadline is the deadline of the assignment before this one, and PastDeadlineOnLab that of the last one on the
 	// same lab. Each is zero if there is none. Only repositories need them.
@@ -193,8 +192,8 @@ func (c *Class) inspect(src intake.Source) intake.Source { return c.access.Cours
 
 // Facts returns what the record stores about each entry, by its ID. For a repository, this includes the commit that
 // counts so far.
-func (c *Class) Facts() map[string]record.Submission {
-	all := make(map[string]record.Submission)
+func (c *Class) Facts() map[string]Facts {
+	all := make(map[string]Facts)
 	for _, e := range c.Entries {
 		all[e.Source.ID] = e.Facts
 		if e.Repository != nil {
