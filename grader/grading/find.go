@@ -90,7 +90,7 @@ func Find(ctx context.Context, course *runner.Course, lab *marks.Lab, o Options,
 // find finds the submissions and their students. It changes no files.
 func find(course *runner.Course, lab *marks.Lab, o Options) (gr *Grading, err error) {
 	gr = &Grading{Lab: lab, course: course, givenOptions: o}
-	gr.Options, gr.hasCopies = o.withCopies(o.Regrades, o.KeepMatches)
+	gr.Options, gr.hasCopies = o.WithCopies(o.Regrades, o.KeepMatches)
 	gr.Reading = gr.extensionsReading()
 	gr.Grace = lab.Late.Grace
 	gr.HasLeft = gr.departures()

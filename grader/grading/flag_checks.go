@@ -15,7 +15,7 @@ import (
 // settleColumn checks that -column names an assignment. Without the flag, the report keeps its earlier column.
 func (gr *Grading) settleColumn() error {
 	if gr.Column == "" {
-		if state, err := read(gr.Out); err == nil && gr.isSameAssignment(state) && gr.previous.succession != newTerm {
+		if state, err := read(gr.Out); err == nil && gr.IsSameAssignment(state) && gr.previous.succession != newTerm {
 			gr.Column = state.Column
 		}
 		return nil

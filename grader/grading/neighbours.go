@@ -1,11 +1,7 @@
 package grading
 
 import (
-	"cmp"
-	"os"
-	"path/filepath"
 	"slices"
-	"strings"
 	"time"
 
 	"distlabs/grader/intake"
@@ -14,49 +10,28 @@ import (
 	"distlabs/grader/review/record"
 )
 
-// A neighbour is a finished report in, next to or directly above the folder of this grading's report.
-type neighbour struct {
+// A Neighbour is a finished report near the folder of a grading's report.
+type Neighbour struct {
 	*State
-	record *record.Record
+	Record *record.Record
 }
 
-// neighbours returns the reports on the same parts first, followed by the others from the latest assignment to the
-// earliest. The time of grading only breaks ties, so that regrading an old lab doesn't bring its pairs back.
-func (gr *Grading) neighbours(sources []intake.Source) []neighbour {
-	var folders []string
-	for _, dir := range []string{filepath.Clean(gr.Out), filepath.Join(gr.Out, "..")} {
-		folders = append(folders, dir)
-		entries, _ := os.ReadDir(dir) // it may not exist yet
-		for _, entry := range entries {
-			folders = append(folders, filepath.Join(dir, entry.Name()))
+// EarliestDeadline returns the earliest deadline in the report, or zero if there is none.
+func (n Neighbour) EarliestDeadline() (first time.Time) {
+	for _, s := range n.Record.Submissions {
+		if at := s.Deadline.At; !at.IsZero() && (first.IsZero() || at.Before(first)) {
+			first = at
 		}
 	}
-	slices.Sort(folders)
-	var same, others []neighbour
-	for _, dir := range slices.Compact(folders) {
-		state, err := Read(dir)
-		if err != nil {
-			continue
-		}
-		switch rec, _ := record.Read(dir); {
-		case rec == nil: // students who stay unmatched are listed for the staff
-		case rec.Cohort(state.Dates).IsOtherThan(gr.cohort(sources)): // a student who repeats the course has a new team
-		case gr.isSameAssignment(state):
-			same = append(same, neighbour{state, rec})
-		default:
-			others = append(others, neighbour{state, rec})
-		}
+	return first
+}
+
+// neighbours returns the reports that [Options.Neighbours] finds for the class with these submissions.
+func (gr *Grading) neighbours(sources []intake.Source) []Neighbour {
+	if gr.Neighbours == nil {
+		return nil
 	}
-	slices.SortFunc(same, func(a, b neighbour) int { return b.When.Compare(a.When) })
-	slices.SortFunc(others, func(a, b neighbour) int {
-		return cmp.Or(
-			b.deadline().Compare(a.deadline()),
-			strings.Compare(b.Lab, a.Lab),
-			slices.Compare(b.Parts, a.Parts),
-			b.When.Compare(a.When),
-		)
-	})
-	return append(same, others...)
+	return gr.Neighbours(&gr.Options, gr.cohort(sources))
 }
 
 // hasListed reports whether a report has listed a submission.
@@ -88,7 +63,7 @@ func (gr *Grading) pastDeadlines(sources []intake.Source) (last, onLab time.Time
 		add(a.Lab, a.Parts, a.Deadline)
 	}
 	for _, n := range gr.neighbours(sources) {
-		add(n.Lab, n.Parts, n.deadline())
+		add(n.Lab, n.Parts, n.EarliestDeadline())
 	}
 	return last, onLab
 }
@@ -101,19 +76,4 @@ func firstDeadline(sources []intake.Source) (first time.Time) {
 		}
 	}
 	return first
-}
-
-// deadline returns the earliest deadline in the report, or zero if there is none.
-func (n neighbour) deadline() (first time.Time) {
-	for _, s := range n.record.Submissions {
-		if at := s.Deadline.At; !at.IsZero() && (first.IsZero() || at.Before(first)) {
-			first = at
-		}
-	}
-	return first
-}
-
-// isSameAssignment reports whether a report covers the same lab and parts as this grading.
-func (gr *Grading) isSameAssignment(state *State) bool {
-	return state.Lab == gr.Options.Lab && slices.Equal(state.Parts, gr.Parts)
 }

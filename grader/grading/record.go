@@ -1,8 +1,11 @@
 package grading
 
 import (
+	"cmp"
 	"errors"
+	"fmt"
 	"path/filepath"
+	"slices"
 
 	"distlabs/grader/internal/disk"
 	"distlabs/grader/marks"
@@ -59,4 +62,32 @@ func storedCode(out string, g *marks.Grade) string {
 		return filepath.Join(out, record.BeforeFolder, g.Slug, report.CodeDir)
 	}
 	return filepath.Join(out, "staff", g.Slug, report.CodeDir)
+}
+
+// UseRoster adds a roster to the report, for example a new grading worksheet of Moodle. See [record.Record.Add].
+func (s *Stored) UseRoster(file string) error {
+	roster, err := record.ReadRoster(file)
+	if err != nil {
+		return err
+	}
+	rec, err := ReadRecord(s.course, s.Out)
+	if err != nil {
+		return err
+	}
+	rec = cmp.Or(rec, new(record.Record))
+	rows := roster.List().Rows
+	m := record.MatchingOf(roster, s.Grades)
+	isKnown := func(student *record.Student) bool { return student != nil }
+	if err := m.Unfit(roster.List().Headings); err != nil && !slices.ContainsFunc(rec.Join(rows), isKnown) {
+		return err
+	}
+	if same, other := rec.SameAssignment(rows); m.IsOtherAssignment() || same == 0 && other > 0 {
+		return fmt.Errorf("%s has participant numbers from a different assignment: use this assignment's "+
+			"grading worksheet", file)
+	}
+	if !rec.HasNewerGradebook(roster, s.Lab) {
+		s.Roster = file
+	}
+	s.addedRoster = roster
+	return nil
 }

@@ -25,11 +25,11 @@ type timedWork struct {
 }
 
 // recordOf returns the record after a grading, and its results. The students are numbered from first.
-func recordOf(earlier *Record, first int, class ...timedWork) (*Record, []*marks.Grade) {
+func recordOf(earlier *Record, first int, works ...timedWork) (*Record, []*marks.Grade) {
 	lab := markstest.Toy()
 	r := &Record{Submissions: make(map[string]class.Facts)}
 	var grades []*marks.Grade
-	for i, w := range class {
+	for i, w := range works {
 		name := fmt.Sprint("student ", first+i)
 		g := marks.Score(lab, marks.Submitted{Student: name}, marks.Plan{}, nil, nil, nil)
 		g.AllStubs = w.isStubs
