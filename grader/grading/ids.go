@@ -56,8 +56,8 @@ func IndexOf(found []intake.Source, g *marks.Grade) int {
 // moodleNumber matches the number of the participant or group in the ID of a submission from Moodle.
 var moodleNumber = regexp.MustCompile(`_\d+_assignsubmission_file$`)
 
-// isRenamed reports whether a submission is the one that had an ID and these authors. The authors are
-// not known if the last export lacked it.
+// isRenamed reports whether a submission is the one that had an ID and these authors. The authors are not known if the
+// last export lacked it.
 func isRenamed(e *class.Entry, id string, authors []people.Person) bool {
 	src := e.Source
 	members := e.Members

@@ -51,10 +51,11 @@ func (c *Class) Preview(inherited []string) *Preview {
 	for _, e := range c.Entries {
 		p.lines = append(p.lines, line{Source: c.excuseNeededLabs(e.inspected()), entry: e})
 	}
+	var leftOut []string
 	for _, e := range c.Discarded {
-		p.LeftOut = append(p.LeftOut, fmt.Sprintf("%s, because %s", e.Source.Where(), e.Upload.WhyDiscarded()))
+		leftOut = append(leftOut, fmt.Sprintf("%s, because %s", e.Source.Where(), e.Upload.WhyDiscarded()))
 	}
-	p.LeftOut = append(p.LeftOut, c.Remarks.Unknown...)
+	p.LeftOut = append(leftOut, c.Remarks.Unknown...)
 	others, _ := c.Matching.Repeated()
 	for _, place := range slices.Concat(c.Matching.Places, others) {
 		if place.HasOpenChoice() && place.Suggested != nil {

@@ -21,7 +21,8 @@ var lists = map[string][]Kind{
 	"batchIn":               {LeftOut},
 	"canvasExport":          {LeftOut},
 	"canvasUser":            {LeftOut},
-	"match":                 {LeftOut},
+	"Preview":               {LeftOut},
+	"Agenda":                {NoTime},
 	"newest":                {LeftOut},
 	"recognise":             {LeftOut},
 	"noteUnused":            {NoEffect, NoEffect},
@@ -50,7 +51,7 @@ var lists = map[string][]Kind{
 	"aboutUncovered":        {Doubt, OtherUpload},
 	"gradebookWarnings":     {GradesByHand, GradesByHand, GradesByHand},
 	"readList":              {RepositoryList, Encoding},
-	"ignoreNewClones":       {LeftOut},
+	"withoutNewClones":      {LeftOut},
 	"withoutReplaced":       {RepositoryList},
 }
 
