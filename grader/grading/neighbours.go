@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"distlabs/grader/intake"
+	"distlabs/grader/intake/matching"
 	"distlabs/grader/marks"
 	"distlabs/grader/review/record"
 )
@@ -13,14 +14,6 @@ import (
 type Neighbour struct {
 	*State
 	Record *record.Record
-}
-
-// neighbours returns the reports that [Options.Neighbours] finds.
-func (c *Class) neighbours() []Neighbour {
-	if c.Neighbours == nil {
-		return nil
-	}
-	return c.Neighbours(&c.Options, c.cohort())
 }
 
 // EarliestDeadline returns the earliest deadline in the report, or zero if there is none.
@@ -33,39 +26,54 @@ func (n Neighbour) EarliestDeadline() (first time.Time) {
 	return first
 }
 
-// has reports whether the neighbour listed a submission.
-func (n Neighbour) has(h intake.Source) bool {
-	_, isGraded := n.Record.Submissions[h.ID]
-	_, isListed := n.Record.Versions[record.VersionKey(h.Student)]
+// neighbours returns the reports that [Options.Neighbours] finds for the class with these submissions.
+func (gr *Grading) neighbours(sources []intake.Source) []Neighbour {
+	if gr.Neighbours == nil {
+		return nil
+	}
+	return gr.Neighbours(&gr.Options, gr.cohort(sources))
+}
+
+// hasListed reports whether a report has listed a submission.
+func hasListed(rec *record.Record, src intake.Source) bool {
+	_, isGraded := rec.Submissions[src.ID]
+	_, isListed := rec.Versions[matching.VersionKey(src.Student)]
 	return isGraded || isListed
 }
 
-// previousDeadlines returns the deadline of the previous assignment, and that of the previous one on this lab. They come
+// pastDeadlines returns the deadline of the previous assignment, and that of the previous one on this lab. They come
 // from course.yaml and the neighbouring reports. Each is zero if there is none.
-func (c *Class) previousDeadlines() (previous, onLab time.Time) {
-	if c.Out == "" || !slices.ContainsFunc(c.Sources, c.isRepository) {
-		return previous, onLab
-	}
-	due := c.firstDeadline()
+func (gr *Grading) pastDeadlines(sources []intake.Source) (last, onLab time.Time) {
+	due := firstDeadline(sources)
 	add := func(lab string, parts []string, deadline time.Time) {
-		isOwn := lab == c.Lab.Dir && (parts == nil || slices.ContainsFunc(c.Lab.Parts, func(p marks.Part) bool {
+		isOwn := lab == gr.Lab.Dir && (parts == nil || slices.ContainsFunc(gr.Lab.Parts, func(p marks.Part) bool {
 			return slices.Contains(parts, p.Name)
 		}))
 		if isOwn || !deadline.Before(due) {
 			return
 		}
-		if deadline.After(previous) {
-			previous = deadline
+		if deadline.After(last) {
+			last = deadline
 		}
-		if lab == c.Lab.Dir && deadline.After(onLab) {
+		if lab == gr.Lab.Dir && deadline.After(onLab) {
 			onLab = deadline
 		}
 	}
-	for _, a := range c.course.Settings.Schedule(c.course.Settings.Graded(c.course.Labs, nil)...) {
+	for _, a := range gr.course.Settings.Schedule(gr.course.Settings.Graded(gr.course.Labs, nil)...) {
 		add(a.Lab, a.Parts, a.Deadline)
 	}
-	for _, n := range c.neighbours() {
+	for _, n := range gr.neighbours(sources) {
 		add(n.Lab, n.Parts, n.EarliestDeadline())
 	}
-	return previous, onLab
+	return last, onLab
+}
+
+// firstDeadline returns the earliest deadline of any submission, or zero if there is none.
+func firstDeadline(sources []intake.Source) (first time.Time) {
+	for _, src := range sources {
+		if !src.Deadline.IsZero() && (first.IsZero() || src.Deadline.Before(first)) {
+			first = src.Deadline
+		}
+	}
+	return first
 }

@@ -36,7 +36,7 @@ type Deadline struct {
 	HandedIn bool      `json:"handed_in,omitempty"` // a list gives the student's submission time
 
 	// Listed holds the student's deadlines and submission times as the staff wrote them into their lists.
-	Listed string `json:"listed,omitempty"`
+	Listed Cells `json:"listed,omitempty"`
 
 	// Commit is the revision that the list of extensions forces, or "".
 	Commit string `json:"commit,omitempty"`
@@ -46,16 +46,22 @@ type Deadline struct {
 	Unconfirmed bool `json:"unconfirmed,omitempty"`
 }
 
-// Deadlines holds a class's deadlines, and messages about the lists that they come from.
+// Deadlines holds a class's deadlines, and remarks about the lists that they come from.
 type Deadlines struct {
-	Of        []Deadline // in the order of the students
-	Unknown   []string   // rows in the list of extensions that match no submission
-	Uncertain []string   // cases that the staff must decide
-	Unused    []string   // cells that have no effect, with the reason
-	Warnings  []string   // cells that count, but may have been misunderstood
+	Of []Deadline // in the order of the students
 
 	// Ambiguous maps a submission's index to a row in the list of extensions that also matches other students.
 	Ambiguous map[int]string
+
+	Remarks
+}
+
+// Remarks holds what the staff should know about their lists.
+type Remarks struct {
+	Unknown   []string // rows in the list of extensions that match no submission
+	Uncertain []string // cases that the staff must decide
+	Unused    []string // cells that have no effect, with the reason
+	Warnings  []string // cells that count, but may have been misunderstood
 
 	// Unmatched lists the rows in the list of extensions that weren't applied, because it is unclear whose they are or
 	// what they grant.
@@ -65,9 +71,9 @@ type Deadlines struct {
 // An UnmatchedRow is a row in the list of extensions that the staff must decide about.
 type UnmatchedRow struct {
 	Row      people.Row
-	Until    time.Time    // the latest deadline that it could give a student, or zero
-	HandedIn time.Time    // zero if the row has no submission time
-	Doubt    *sheet.Doubt // never nil
+	Until    time.Time       // the latest deadline that it could give a student, or zero
+	HandedIn time.Time       // zero if the row has no submission time
+	Obstacle *sheet.Obstacle // never nil
 }
 
 // A deadlineResolver holds the state of [Dates.Apply].
@@ -271,7 +277,7 @@ func (d *deadlineResolver) finish() error {
 		}
 		if e, ok := d.timeRows[i]; ok {
 			h.At = calendar.WithSecondsOf(h.Deadline, h.At)
-			doubtTime(h, e)
+			markUnsure(h, e)
 		}
 		h.Revision.Name = d.dates.Revision
 		if d.dates.BeforeDeadline && d.Of[i].Open == "" {
