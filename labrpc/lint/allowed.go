@@ -12,6 +12,7 @@ var harnessOnly = map[string][]string{
 		"MakeNetwork", "Network", "New", "SetHost", // the network
 		"Held", "Inspected", "MayPause", "Received", "SetPauser", // the pauses
 		"Wrote", "WroteAbove", // the history of fields
+		"CountLocks", "IsAnyLocked", "Unobserved", // reading the nodes
 		"RaceEnabled", "SetPrinter",
 	},
 	"distlabs/labrpc.Env": {"Apply"}, // the checkers would mistake its events for a service's
