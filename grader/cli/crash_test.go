@@ -146,7 +146,9 @@ func (c *crashClass) stopEverywhere(command, other []string) {
 	moments := c.record(run)
 	after := c.reports()
 	require.NotEqual(t, before, after)
-	if c.mustRun(other); c.run(command) == nil { // regrade and forget refuse, because nothing is left to do
+	if err := c.run(other); err != nil {
+		require.ErrorContains(t, err, "has been regraded")
+	} else if c.run(command) == nil { // forget refuses, because nothing is left to do
 		undisturbed = append(undisturbed, c.outcome())
 	}
 

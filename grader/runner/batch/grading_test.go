@@ -25,7 +25,7 @@ func lateSubmission(t *testing.T) *submission {
 	return &submission{
 		Grading:  g,
 		from:     intake.Source{Deadline: deadline, At: deadline.Add(30 * time.Hour)},
-		ownGrade: &marks.Grade{Base: marks.Own, Points: 7, Max: 8},
+		ownGrade: &marks.Grade{Base: marks.Own, Points: 7, Max: 8, Parts: []marks.PartScore{{Points: 7, Max: 8}}},
 	}
 }
 
