@@ -68,15 +68,15 @@ func TestTheLogIsFoundInMemory(t *testing.T) {
 		a, b []raftapi.Entry
 	}
 	for field, rf := range map[string]raftapi.Raft{
-		"log":           &withPlaceholder{log: []raftapi.Entry{{}, {Term: 1, Command: "a"}, {Term: 3}}},
+		"log":           &withPlaceholder{logToSend: nil, log: []raftapi.Entry{{}, {Term: 1, Command: "a"}, {Term: 3}}},
 		"log.entries":   spare,
-		"state.entries": &nested{state: &state{map[int]*own{2: {term: 3}, 1: {1, "a"}}}},
+		"state.entries": &nested{toApply: nil, state: &state{map[int]*own{2: {term: 3}, 1: {1, "a"}}}},
 	} {
 		states := logInMemory(rf, false)
 		require.Equal(t, map[string]string{"log": "terms 1 3", "commands": `["a",""]`}, valuesOf(states))
 		require.Equal(t, "your field "+field, states[0].Source)
 	}
-	require.Nil(t, logInMemory(&unclear{}, false))
+	require.Nil(t, logInMemory(&unclear{a: nil, b: nil}, false))
 }
 
 // A reporter is a server that has only GetState.
