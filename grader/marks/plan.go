@@ -67,7 +67,7 @@ type Run struct {
 	Number int // from 0
 	RunConfig
 	Alone bool      // the run needs a process of its own
-	Lost  []Failure // earlier failures that cannot change the points by recurring; see [Run.HasLostBy]
+	Lost  []Failure // the failures of runs with lower numbers, if a repeat cannot change the points; see [Run.HasLostBy]
 }
 
 // canShareProcess reports whether two runs can share a process.
@@ -113,23 +113,21 @@ func (p Plan) Counted(test Test, made Made) (counted []Outcome, open []int) {
 	return counted, open
 }
 
-// lost returns the failures that have cost a test its points. It returns nil if other runs can still change the points,
+// isLost reports whether failures have cost a test its points. It is false if other runs can still change the points,
 // if any failure is not a rule violation, or if the test only continues to look for a data race.
-func (p Plan) lost(test Test, runs map[int]Outcome) (failures []Failure) {
+func (p Plan) isLost(test Test, runs map[int]Outcome) bool {
 	if test.RealTime && !p.All {
-		return nil // one run at a time, because the first one under the race detector settles the test
+		return false // one run at a time, because the first one under the race detector settles the test
 	}
 	outcomes := slices.Collect(maps.Values(runs))
+	hasFailures := false
 	for _, o := range outcomes {
 		if !o.ByRules() {
-			return nil
+			return false
 		}
-		failures = append(failures, o.Failures...)
+		hasFailures = hasFailures || len(o.Failures) > 0
 	}
-	if !test.Policy.decided(test, p.RunsOf(test), outcomes, true) {
-		return nil
-	}
-	return failures
+	return hasFailures && test.Policy.decided(test, p.RunsOf(test), outcomes, true)
 }
 
 // races returns the data races that the runs of a test reported, if the test's policy does not depend on the number of
@@ -154,7 +152,7 @@ func (p Plan) Due(tests []Test, first, end int, made Made) map[string][]int {
 	limit := end
 	for _, test := range tests {
 		_, missing := p.Counted(test, made)
-		if len(missing) > 1 && failed(made[test.Name]) && p.lost(test, made[test.Name]) == nil {
+		if len(missing) > 1 && failed(made[test.Name]) && !p.isLost(test, made[test.Name]) {
 			missing = missing[:1]
 		}
 		due[test.Name] = missing
@@ -180,15 +178,19 @@ func (p Plan) Due(tests []Test, first, end int, made Made) map[string][]int {
 // seconds, and all tests may reach the same loop.
 func (p Plan) Row(lab *Lab, tests []Test, first, end int, made Made) (runs []Run) {
 	due := p.Due(tests, first, end, made)
-	lost := make(map[string][]Failure)
+	isLost := make(map[string]bool)
 	stalls := false
 	for _, test := range tests {
-		lost[test.Name] = p.lost(test, made[test.Name])
+		isLost[test.Name] = p.isLost(test, made[test.Name])
 		stalls = stalls || stalled(made[test.Name])
 	}
 	var now, later []Run
-	for number := first; number < end; number++ {
+	lost := make(map[string][]Failure) // only of lower numbers, because the report needs the first failure's diagram
+	for number := range end {
 		for _, test := range tests {
+			if isLost[test.Name] {
+				lost[test.Name] = append(lost[test.Name], made[test.Name][number].Failures...)
+			}
 			if !slices.Contains(due[test.Name], number) {
 				continue
 			}

@@ -3,6 +3,7 @@ package batch
 import (
 	"context"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"distlabs/grader/internal/disk"
@@ -18,13 +19,13 @@ const onlyDiagram = "DISTLABS_ONLY_DIAGRAM=1"
 
 // keepArtifacts stores the files of a run, and replaces their paths in the outcome by their stored names. If
 // its first failure violates a rule of the lab, it adds a short run (short.go) and the nodes' states (picture.go).
-// It drops the files of this failure if an earlier run of the test failed in the same way, because the report shows
-// only the first.
+// It drops the files of this failure if a run with a lower number failed in the same way, because the report shows
+// only the first. made holds the test's other runs, which need not have been executed in the order of their numbers.
 func (w *chunkWork) keepArtifacts(ctx context.Context, run marks.Run, o *marks.Outcome,
-	earlier map[int]marks.Outcome) error {
+	made map[int]marks.Outcome) error {
 	shown := false
-	for _, run := range earlier {
-		if len(o.Failures) > 0 && len(run.Failures) > 0 && o.Failures[0].Like(run.Failures[0]) {
+	for number, other := range made {
+		if number < run.Number && len(o.Failures) > 0 && slices.ContainsFunc(other.Failures, o.Failures[0].Like) {
 			shown = true
 		}
 	}

@@ -46,6 +46,12 @@ func (w *chunkWork) shorten(ctx context.Context, run marks.Run, f *marks.Failure
 	}
 	rule := [3]any{w.task.Key, f.Rule, f.Generated}
 	stall := [4]any{w.task.Key, f.Rule, f.Generated, "liveness"}
+	foundIn := [5]any{w.task.Key, f.Rule, f.Generated, "run of", run.Test.Name}
+	if number, ok := w.searches.Load(foundIn); ok && number.(int) > run.Number { // the report won't show that run now
+		w.searches.Delete(foundIn)
+		w.searches.Delete(rule)
+		w.searches.Delete(stall)
+	}
 	if _, searched := w.searches.Load(stall); searched && f.Liveness {
 		return nil
 	}
@@ -71,6 +77,8 @@ func (w *chunkWork) shorten(ctx context.Context, run marks.Run, f *marks.Failure
 	}
 	if f.Short == nil {
 		w.searches.Store(rule, before.(int)+1)
+	} else {
+		w.searches.Store(foundIn, run.Number)
 	}
 	return nil
 }
