@@ -217,6 +217,7 @@ func (o *overrideCommand) replace(stored *grading.Stored) error {
 	var g *marks.Grade
 	var confirmed string
 	briefing, err := stored.Answer(func(f review.Facts) (past review.Past, err error) {
+		f.By, f.Reason = decidedBy(o.By), o.Reason
 		if o.Student != "" {
 			past, g, err = review.Replace(f, o.Student)
 		} else {
@@ -238,6 +239,7 @@ func (o *overrideCommand) replace(stored *grading.Stored) error {
 func (o *overrideCommand) decideZeros(stored *grading.Stored) error {
 	n := 0
 	briefing, err := stored.Answer(func(f review.Facts) (past review.Past, err error) {
+		f.By, f.Reason = decidedBy(o.By), o.Reason
 		past, n, err = review.DecideZeros(f, o.Student, o.Zeros == "keep")
 		return past, err
 	})

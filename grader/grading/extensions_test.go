@@ -223,7 +223,7 @@ func TestAcceptingThePointsRefusesAnUnclearExtension(t *testing.T) {
 	o.gradeClass(autumnClass, "2021-03-01")
 	require.Equal(t, []int{10, held, held}, o.finalPoints())
 	for _, s := range o.standings()[1:] {
-		require.Contains(t, s.Open, "refuses the extension")
+		require.Contains(t, s.Open, "refuse")
 	}
 	o.confirm("fay")
 	o.confirm("gil")

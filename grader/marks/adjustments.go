@@ -27,7 +27,7 @@ const (
 // Earned returns the points that the tests earned in their runs, before any adjustment.
 func (g *Grade) Earned() int {
 	return g.Total(func(p PartScore) int {
-		p = p.asRun()
+		p = p.AsRun()
 		return p.Points + p.RaceCost
 	})
 }
@@ -35,7 +35,7 @@ func (g *Grade) Earned() int {
 // Adjustments returns the steps that lead from [Grade.Earned] to the total, one of each kind. A deduction takes at most
 // the points that are left. An override also cancels its test's data race, so that counts as a part of the override.
 func (g *Grade) Adjustments() []Adjustment {
-	afterRaces := g.Total(func(p PartScore) int { return p.asRun().Points })
+	afterRaces := g.Total(func(p PartScore) int { return p.AsRun().Points })
 	afterOverrides := g.Subtotal()
 	afterCorrection := g.afterCorrection(afterOverrides)
 	return []Adjustment{
@@ -46,8 +46,8 @@ func (g *Grade) Adjustments() []Adjustment {
 	}
 }
 
-// asRun returns the part's score without any override.
-func (ps PartScore) asRun() PartScore {
+// AsRun returns the part's score without any override.
+func (ps PartScore) AsRun() PartScore {
 	if slices.ContainsFunc(ps.Tests, func(t TestScore) bool { return t.Overridden != nil }) {
 		ps.Tests = slices.Clone(ps.Tests)
 		for i, t := range ps.Tests {

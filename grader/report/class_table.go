@@ -55,7 +55,7 @@ type studentRow struct {
 	Keys  []int            `json:"keys"`           // by column: the values to sort by
 	Has   map[string][]int `json:"has"`            // by filter: the indexes of the choices that select the row
 
-	Grade    *marks.Grade    `json:"-"` // nil without a submission, unless the staff have given points
+	Grade    *marks.Grade    `json:"-"` // nil without a submission, unless the points are final or from the staff
 	Cells    []numberCell    `json:"-"` // between the points and the findings
 	Findings []marks.Finding `json:"-"`
 	IsHeld   bool            `json:"-"` // set only without a submission
@@ -85,6 +85,7 @@ const (
 	statusOverridden = "by-hand"
 	statusNotFinal   = "not-final"
 	statusUnclear    = "unclear"
+	statusUnmatched  = "unmatched"
 )
 
 var statuses = []status{
@@ -98,6 +99,7 @@ var statuses = []status{
 	{name: "corrected", label: "corrected", has: func(g *marks.Grade) bool { return g.Corrected != nil }},
 	{name: statusOverridden, label: "decided by hand", has: func(g *marks.Grade) bool { return g.OverriddenTests() > 0 }},
 	{name: statusUnclear, label: "ambiguous submission"},
+	{name: statusUnmatched, label: "matches nobody on the roster"},
 	{name: statusAbsent, label: "no submission"},
 }
 
@@ -112,6 +114,10 @@ func newStudentTable(v *classView) *studentTable {
 		row := t.rowOf(v.Report.Lab, g)
 		if g.Provisional && v.Outcome.HasStudent(g) { // otherwise the held grade has its own row
 			t.choose(row, byStatus, statusNotFinal)
+		}
+		if v.Outcome.MatchesNobody(g) {
+			t.choose(row, byStatus, statusUnmatched)
+			row.Findings = slices.Insert(row.Findings, 0, marks.Finding{What: "matches nobody on the roster", Verdict: marks.Broken})
 		}
 		t.Rows = append(t.Rows, row)
 	}
@@ -234,13 +240,20 @@ func findingsOf(g *marks.Grade) (all []marks.Finding) {
 	}
 	for _, l := range lossesOf(g) {
 		switch l.kind {
-		case lostToOverride, lostToCorrection, lostToLateness: // the row has separate labels for these
+		case lostToOverride, lostInReview, lostToCorrection, lostToLateness: // the row has separate labels for these
 		case pendingReview:
 			add(l.summary(g), marks.Broken)
 		default:
 			add(l.summary(g), marks.Fail)
 		}
 	}
+	withoutStubFailures(g).EachTest(func(t marks.TestScore) {
+		for _, e := range t.Evidence {
+			if isCredited(t) && !e.Cause.Ours() {
+				add("credited: "+e.Rule, marks.Skipped)
+			}
+		}
+	})
 	if len(g.ChangedTests) > 0 {
 		add("changed public tests", marks.Skipped)
 	}
@@ -270,6 +283,9 @@ func (t *studentTable) rowWithout(g *marks.Grade) *studentRow {
 	row.Findings = []marks.Finding{{What: t.Choices[byStatus][row.Has[byStatus][0]].Label, Verdict: v}}
 	if record.Absent(g) && g.OverriddenTests() > 0 {
 		t.addDecided(row, g)
+	} else if record.Absent(g) && !g.Provisional { // the zero is final
+		row.Grade = g
+		row.Keys[0] = pointsKey(g)
 	}
 	if g.Provisional {
 		row.IsHeld = true

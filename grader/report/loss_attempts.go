@@ -11,8 +11,13 @@ import (
 // Every test of a skipped part fails, but these failures are not bugs. A real attempt can earn nothing too, so the code
 // decides which of the two a report describes.
 
-// notAttempted is the label of a skipped part.
-const notAttempted = "not attempted"
+// notAttempted returns the label of a skipped part.
+func notAttempted(g *marks.Grade) string {
+	if hasUnreadWork(g) {
+		return "not found in the graded files"
+	}
+	return "not attempted"
+}
 
 // wasSkipped reports whether the student wrote no code for a part. Points show that there is code after all, unless the
 // staff awarded them.
@@ -33,7 +38,8 @@ func isOptional(g *marks.Grade, part marks.PartScore) bool { return part.Bonus &
 
 // skippedRequiredPart reports whether a skipped part kept the student from a full score.
 func skippedRequiredPart(g *marks.Grade) bool {
-	return slices.ContainsFunc(g.Parts, func(p marks.PartScore) bool { return wasSkipped(g, p) && !isOptional(g, p) })
+	isMissed := func(p marks.PartScore) bool { return wasSkipped(g, p) && !isOptional(g, p) }
+	return !hasUnreadWork(g) && slices.ContainsFunc(g.Parts, isMissed)
 }
 
 // skippedBonus names the optional parts that the student skipped, which are not among the losses. It returns "" if there
@@ -45,7 +51,7 @@ func skippedBonus(g *marks.Grade) string {
 			parts = append(parts, part.Name)
 		}
 	}
-	if parts == nil || g.AllStubs {
+	if parts == nil || g.AllStubs || hasUnreadWork(g) {
 		return ""
 	}
 	return fmt.Sprintf("did not attempt bonus %s %s", format.Plural(len(parts), "part"), format.Series(parts, "or"))
@@ -56,7 +62,7 @@ func skippedLabel(g *marks.Grade, part marks.PartScore) string {
 	if !wasSkipped(g, part) {
 		return ""
 	}
-	return " (" + notAttempted + ")"
+	return " (" + notAttempted(g) + ")"
 }
 
 // addStubs explains the loss of parts that were not attempted.

@@ -171,7 +171,7 @@ func dropStubFailures(g *marks.Grade, part marks.PartScore, t *marks.TestScore) 
 	case wasSkipped(g, part):
 		t.Evidence = nil
 		t.Notes = nil
-		t.Remark = "part " + part.Name + " was " + notAttempted
+		t.Remark = "part " + part.Name + " was " + notAttempted(g)
 	case len(part.Replaced) > 0:
 		t.Remark = "this failure may come from our stub code in " + format.Series(part.Replaced, "and")
 	}

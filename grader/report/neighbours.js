@@ -12,6 +12,9 @@ function showNeighbours(data) {
   };
   back.href += suffixOf(query) + "#students";
   withKey(back, "c");
+  for (const link of document.links) { // these pages lead back here, or to the class
+    if (link.pathname.endsWith("code.html") || link.closest(".banner")) link.search = suffixOf(query);
+  }
 
   const students = select(data, query).filter(s => s.slug);
   const at = students.findIndex(s => s.slug === nav.dataset.student);

@@ -140,18 +140,6 @@ func (v gradeView) Explanations() []*explanation {
 	return explain(v.Page.Grade)
 }
 
-// Decided returns the tests that the staff have decided about.
-func (v gradeView) Decided() (tests []testView) {
-	for _, part := range v.Parts {
-		for _, t := range part.Tests {
-			if t.Overridden != nil {
-				tests = append(tests, v.test(part, t))
-			}
-		}
-	}
-	return tests
-}
-
 func (v gradeView) test(part marks.PartScore, t marks.TestScore) testView {
 	return testView{TestScore: t, Page: v.Page, Prefix: v.Prefix, Part: part, losses: v.losses}
 }
@@ -196,11 +184,24 @@ func (v testView) Override() string {
 // of a data race, or because the student's code was not run.
 func (v gradeView) comesFirst(part marks.PartScore, t marks.TestScore) bool {
 	failed := t.Verdict == marks.Fail || t.Verdict == marks.Broken || len(t.Evidence) > 0
-	return failed && !t.OnlyRaced() && wasTested(v.Grade) && wasAttempted(v.Grade, part) && !part.OnlyStubs
+	return failed && !t.PassedWithRace() && wasTested(v.Grade) && wasAttempted(v.Grade, part) && !part.OnlyStubs
 }
 
-// Failed returns the tests that the page shows first. Tests that failed for the same reason are adjacent.
-func (v gradeView) Failed() (tests []testView) {
+// Failed returns the failed tests that the page shows first.
+func (v gradeView) Failed() []testView { return slices.DeleteFunc(v.first(), testView.isExcused) }
+
+// Excused returns the other tests that the page shows first. Their failures are still worth reading.
+func (v gradeView) Excused() []testView {
+	return slices.DeleteFunc(v.first(), func(t testView) bool { return !t.isExcused() })
+}
+
+func (v testView) isExcused() bool { return v.Verdict == marks.Pass || v.LeftOut() }
+
+// IsCredited reports whether the test has its full points only because the staff awarded them.
+func (v testView) IsCredited() bool { return isCredited(v.TestScore) }
+
+// first returns the tests that come first. Tests that failed for the same reason are adjacent.
+func (v gradeView) first() (tests []testView) {
 	var others []testView
 	for _, part := range v.Parts {
 		for _, t := range part.Tests {
@@ -243,7 +244,7 @@ func (v gradeView) Fold(part marks.PartScore) fold {
 	}
 	f.Summary = strings.Join(counts, ", ")
 	if wasSkipped(v.Grade, part) {
-		f.Summary = "This part was " + notAttempted + " (" + f.Summary + ")"
+		f.Summary = "This part was " + notAttempted(v.Grade) + " (" + f.Summary + ")"
 	}
 	return f
 }
@@ -253,7 +254,9 @@ func outcomeOf(t marks.TestScore) string {
 	switch {
 	case t.Undisclosed:
 		return "hidden until the deadline"
-	case t.OnlyRaced():
+	case isCredited(t):
+		return "credited by the staff"
+	case t.PassedWithRace():
 		return "passed with a data race"
 	case t.Verdict == marks.Pass && len(t.Notes) > 0:
 		return "passed with a note"

@@ -28,11 +28,14 @@ var mention = regexp.MustCompile(`(?:(?:read|write) at )?([\pL\d_./-]+\.go):(\d+
 // namePart matches a part of a function's name in a stack, such as "ticker" or "(*queue[...])".
 const namePart = `(?:[\pL\d_]+(?:\[\.\.\.\])?|\(\*[\pL\d_]+(?:\[\.\.\.\])?\))`
 
-// quotesFor returns the lines that a failure's message names. If it names none, quotesFor returns the last lines in the
-// failure's story, with a caption that says so.
+// quotesFor returns the lines that a failure's message names. If it names none, quotesFor returns the function whose
+// result the message shows, or else the last lines in the failure's story, with a caption that says so.
 func quotesFor(g *marks.Grade, f marks.Failure) (caption string, quotes []quote) {
 	if quotes := quotesIn(g, append([]string{f.Text}, f.Detail...)...); quotes != nil {
 		return "", firstLines(quotes)
+	}
+	if quotes := quotesIn(g, declarationsOfCalls(g, f.Text)...); quotes != nil {
+		return "The test called this function:", firstLines(quotes)
 	}
 	// A story marks what the student's code did with a dot. Earlier steps usually involve other, innocent nodes.
 	for _, line := range slices.Backward(f.Story()) {
@@ -48,6 +51,23 @@ func quotesFor(g *marks.Grade, f marks.Failure) (caption string, quotes []quote)
 	quotes = firstLines(quotes)
 	slices.Reverse(quotes)
 	return "This code ran shortly before the failure, but the bug itself may be elsewhere:", quotes
+}
+
+// shownCall matches a call in a message, such as "Compare(a, b)". Its group is the function.
+var shownCall = regexp.MustCompile(`(?:^|\s)(\p{Lu}\w*)\(`)
+
+// declarationsOfCalls returns the positions of the student's functions whose calls a message shows. It leaves out
+// methods, because their results also depend on the code that ran before.
+func declarationsOfCalls(g *marks.Grade, message string) (positions []string) {
+	for _, m := range shownCall.FindAllStringSubmatch(message, -1) {
+		declares := func(line string) bool { return strings.HasPrefix(line, "func "+m[1]+"(") }
+		for _, file := range slices.Sorted(maps.Keys(g.Code)) {
+			if i := slices.IndexFunc(record.LinesOf(g.Code[file]), declares); i >= 0 {
+				positions = append(positions, file+":"+strconv.Itoa(i+1))
+			}
+		}
+	}
+	return positions
 }
 
 // firstLines returns the first few quotes that show different lines.

@@ -76,3 +76,15 @@ func TestARaceWithBothLinesIsPreferred(t *testing.T) {
 	require.Len(t, examples(), 1)
 	require.Len(t, examples()[0].Quotes, 2)
 }
+
+func TestAWrongResultQuotesItsFunction(t *testing.T) {
+	g := &marks.Grade{Code: map[string][]byte{"vector.go": []byte("c.past[p]++\n\nfunc Compare(a, b Vector) Order {\n")}}
+	f := marks.Failure{Text: "Compare([1 0], [0 1]) is After; it should be Concurrent", Changes: []string{"· vector.go:1"}}
+	_, quotes := quotesFor(g, f)
+	require.Len(t, quotes, 1)
+	require.Equal(t, 3, quotes[0].Number)
+
+	f.Text = `Get("x") returned "y"`
+	_, quotes = quotesFor(g, f)
+	require.Equal(t, 1, quotes[0].Number)
+}

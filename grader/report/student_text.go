@@ -81,6 +81,7 @@ func writeSummary(g *marks.Grade, p printer) {
 	if g.Base != "" {
 		p.paragraph("", comparisonOf(g))
 	}
+	writeSum(g, p)
 	for _, x := range explain(g) {
 		writeExplanation(x, p)
 	}
@@ -144,7 +145,7 @@ func writeFoot(g *marks.Grade, p printer) {
 	p.lines("", fileNotesOf(g)...)
 	if g.Corrected != nil && g.Corrected.Points == 0 { // otherwise it is among the losses
 		p.lines("", correctionOf(g))
-		p.lines("    ", g.Corrected.Changed...)
+		p.lines("    ", correctedLines(g)...)
 	}
 	if g.Rejection == nil {
 		p.paragraph("", g.Mix+".")
@@ -170,15 +171,32 @@ func versionsOf(g *marks.Grade) string {
 }
 
 // testsOf returns how many tests failed. Like the verdict of the result, it leaves out bonus parts, unless only
-// these were graded. Moodle's comment includes this text, so its wording must not change.
+// these were graded.
 func testsOf(g *marks.Grade) string {
+	if g.Rejection == nil && g.AllStubs && hasUnreadWork(g) {
+		return "work that wasn't graded"
+	}
+	return countTests(g, isCredited)
+}
+
+// testsForComment is [testsOf] for Moodle's comment, whose wording must not change.
+func testsForComment(g *marks.Grade) string {
+	return countTests(g, func(marks.TestScore) bool { return false })
+}
+
+// isCredited reports whether a test has its full points only because the staff awarded them.
+func isCredited(t marks.TestScore) bool {
+	return t.Overridden != nil && t.Verdict == marks.Pass && t.AsRun().Counted() != marks.Pass
+}
+
+func countTests(g *marks.Grade, isCredited func(marks.TestScore) bool) string {
 	if g.Rejection != nil {
 		return "no test was run"
 	}
 	if g.AllStubs {
 		return "unchanged stubs"
 	}
-	all, raced := 0, 0
+	all, raced, credited := 0, 0, 0
 	bonus := false
 	by := make(map[marks.Verdict]int)
 	for _, part := range g.Parts {
@@ -191,8 +209,12 @@ func testsOf(g *marks.Grade) string {
 				continue
 			}
 			all++
+			if isCredited(t) {
+				credited++
+				continue
+			}
 			by[t.Counted()]++
-			if t.OnlyRaced() {
+			if t.PassedWithRace() {
 				raced++
 			}
 		}
@@ -207,6 +229,9 @@ func testsOf(g *marks.Grade) string {
 	}
 	if raced > 0 {
 		s = append(s, fmt.Sprintf("%d with a data race", raced))
+	}
+	if credited > 0 {
+		s = append(s, fmt.Sprintf("%d more credited by the staff", credited))
 	}
 	if n := by[marks.Skipped]; n > 0 {
 		s = append(s, fmt.Sprintf("%d not run", n))

@@ -119,7 +119,7 @@ func writeCommonCauses(grades []*marks.Grade, p printer) {
 			full++
 		}
 		for _, l := range lossesOf(g) {
-			if l.isFreeRace {
+			if l.kind == lostToRace && l.total() == 0 {
 				continue
 			}
 			cause := format.Plain(l.label())
@@ -150,14 +150,25 @@ func ReferenceResult(o *review.Outcome) string {
 	if g == nil {
 		return ""
 	}
-	tests, passed := 0, 0
+	tests, passed, runs := 0, 0, 0
 	g.EachTest(func(t marks.TestScore) {
 		tests++
+		runs += t.Runs
 		if t.Verdict == marks.Pass {
 			passed++
 		}
 	})
 	switch {
+	case g.Broken != "":
+		return "The reference solution could not be graded: " + strings.TrimRight(format.Plain(g.Broken), ".") + "."
+	case g.Rejection != nil:
+		return "The reference solution could not be run: " + strings.TrimRight(format.Plain(g.Rejection.Text), ".") + "."
+	case runs == 0:
+		return "The reference solution was not run."
+	case g.Unfinished(o.Lab):
+		return "Grading stopped before the reference solution had finished its tests."
+	case g.Withheld > 0:
+		return "The grader could not reach a verdict on some of the reference solution's tests."
 	case tests >= len(slices.Collect(o.Lab.Tests())):
 		return "The reference solution scored " + marks.ScoreOf(g) + "."
 	case passed < tests:

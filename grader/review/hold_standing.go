@@ -107,7 +107,8 @@ func (a *Assessment) addFinality(s *Standing, student *Student) {
 	case row.cause == reopened:
 		s.Note = a.adviser.describe(row.question, s.Person)
 	}
-	open := slices.Clone(student.questions)
+	// The other labs' rosters may list the author, so total matches such a submission itself.
+	open := slices.DeleteFunc(slices.Clone(student.questions), func(q question) bool { return q.cause == notOnRoster })
 	if !row.today.hasPoints() {
 		open = slices.DeleteFunc(open, func(q question) bool { return q.isLeftToTotal })
 	}

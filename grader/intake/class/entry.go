@@ -61,7 +61,7 @@ func (e *Entry) inspected() intake.Source {
 		return e.Repository.forPreview()
 	}
 	src := e.contents
-	src.Deadline = e.Source.Deadline
+	src.Deadline, src.ClassDeadline = e.Source.Deadline, e.Source.ClassDeadline
 	if !e.Source.At.IsZero() || e.Facts.RejectedTime != "" { // otherwise a commit may supply the time
 		src.At = e.Source.At
 	}

@@ -42,6 +42,8 @@ func TestExtensions(t *testing.T) {
 	require.Equal(t, time.Date(2026, 12, 1, 0, 0, 0, 0, time.UTC), sources[2].Deadline.UTC())
 	require.Equal(t, time.Date(2026, 11, 30, 12, 0, 0, 0, time.UTC), sources[2].At.UTC())
 	require.Equal(t, deadline, sources[3].Deadline.UTC())
+	require.Equal(t, deadline, sources[0].Timing().ExtendedFrom.UTC())
+	require.Zero(t, sources[3].Timing().ExtendedFrom)
 	require.Len(t, unknown, 1)
 	require.Contains(t, unknown[0], "line 5: nobody")
 	require.False(t, dates.AllOver(sources[1:], deadline.Add(36*time.Hour)),

@@ -271,6 +271,7 @@ func (d *deadlineResolver) finish() error {
 	for i := range d.sources {
 		h := &d.sources[i]
 		h.Deadline = d.Of[i].At
+		h.ClassDeadline = calendar.Or(d.deadline, d.general[i])
 		h.Grace = d.dates.Grace
 		if !h.At.IsZero() {
 			h.At = h.At.In(d.zone)
