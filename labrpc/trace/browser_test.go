@@ -1,6 +1,7 @@
 package trace_test
 
 import (
+	"html"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -63,6 +64,7 @@ func TestPagesInABrowser(t *testing.T) {
 		"variables":               showsVariables,
 		"all the evidence":        showsAllEvidence,
 		"browser zoom":            survivesZoom,
+		"a frame on a phone":      fillsAFrameOnAPhone,
 		"the keyboard":            continuesFromTheEvidence,
 		"a screen reader":         isASlider,
 		"spoken messages":         speaksTheContentsOfMessages,
@@ -80,6 +82,16 @@ func consoleIsSeen(t *testing.T, b *browsertest.Browser) {
 	require.NoError(t, os.WriteFile(file, []byte("<!DOCTYPE html><script>undefinedFunction()</script>"), 0o666))
 	_, console := browse(t, b, file, "", 800)
 	require.Len(t, console, 1, "the other tests rely on this")
+}
+
+func fillsAFrameOnAPhone(t *testing.T, b *browsertest.Browser) {
+	file, page := savePage(t, election(), trace.HTMLOptions{Replay: strings.Repeat("a long command ", 10), Evidence: []int64{1, 2}})
+	outer := `<!DOCTYPE html><iframe style="width: 330px; height: 560px" srcdoc="` + html.EscapeString(page) + `"></iframe>`
+	require.NoError(t, os.WriteFile(file, []byte(outer), 0o666))
+	p := b.Open(t, browsertest.FileURL(file, ""), 360, 700)
+	p.Until(`frames[0].document.querySelector("#plot .ev")`)
+	p.Keep("frame.png")
+	require.Less(t, p.Eval(`frames[0].document.getElementById("scroll").getBoundingClientRect().top`), 560.0/3)
 }
 
 func drawsAllEvents(t *testing.T, b *browsertest.Browser) {
