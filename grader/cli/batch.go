@@ -44,7 +44,7 @@ func (b *batchCommand) Run(ctx context.Context, program *Program, course *runner
 		b.BatchFlags = b.flagsToRepeat()
 	}
 	if works || b.Wait {
-		return b.grade(ctx, program, course)
+		return b.gradeAndRefresh(ctx, program, course)
 	}
 	gr, err := b.findClass(ctx, program, course, false)
 	if gr == nil || err != nil {

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"distlabs/grader/grading"
-	"distlabs/grader/internal/calendar"
 	"distlabs/grader/internal/format"
 	"distlabs/grader/marks"
 	"distlabs/grader/marks/settings"
@@ -74,6 +73,7 @@ func (c *changesCommand) print(ctx context.Context, course *runner.Course, dirs 
 		return err
 	}
 	fmt.Printf("changes that affect grading from commit %.12s to %.12s:\n", hashes[0], hashes[1])
+	printLines(found.Course)
 	changed := found.Framework != nil
 	for _, lab := range found.Labs {
 		if dirs == nil || slices.Contains(dirs, lab.Dir) {
@@ -155,14 +155,10 @@ func warningsAboutReleased(stated *settings.Course, graded *marks.Lab, lab chang
 // lastClosing returns the closing time of a lab's last assignment, or zero if any of its parts never closes.
 func lastClosing(stated *settings.Course, graded *marks.Lab) time.Time {
 	schedule := stated.Schedule(*graded)
-	if len(schedule) == 0 || graded.Late.Until == 0 {
+	if len(schedule) == 0 || !graded.Late.Closes() {
 		return time.Time{}
 	}
-	last := schedule[len(schedule)-1].Deadline // parts without a deadline come last
-	if last.IsZero() {
-		return last
-	}
-	return calendar.Closing(last, graded.Late.Until)
+	return graded.Late.Closing(schedule[len(schedule)-1].Deadline) // parts without a deadline come last
 }
 
 // regradeCommandLine returns the command that regrades the lab's newest report in the folder out. If there is

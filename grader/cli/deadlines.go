@@ -6,7 +6,6 @@ import (
 	"os"
 	"strings"
 
-	"distlabs/grader/grading"
 	"distlabs/grader/internal/format"
 	"distlabs/grader/internal/warning"
 	"distlabs/grader/marks"
@@ -17,7 +16,9 @@ import (
 // requireOneDeadline returns an error if the chosen parts have different deadlines, because a report has only one. The
 // error lists a command for each deadline. start returns that command's name and the flags that only it has.
 func (g *gradeOptions) requireOneDeadline(course *runner.Course, start func(parts []string) string) error {
-	lab, err := grading.Lab(course, g.Lab, g.Parts, false)
+	today := g.Options
+	today.UseSettings(course)
+	lab, err := today.GradedLab(course)
 	if err != nil {
 		return err
 	}

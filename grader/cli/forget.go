@@ -24,7 +24,7 @@ func (f *forgetCommand) database() string { return f.DB }
 // Run lists the places that store data about the student. With -yes, it deletes the data.
 func (f *forgetCommand) Run(ctx context.Context, course *runner.Course) error {
 	overlays, _ := overlayFolder(course) // without that folder, there are no overlays either
-	return forget.Run(ctx, course, forget.Options{
+	err := forget.Run(ctx, course, forget.Options{
 		Overlays: overlays,
 		Student:  f.Student,
 		In:       f.In,
@@ -32,4 +32,8 @@ func (f *forgetCommand) Run(ctx context.Context, course *runner.Course) error {
 		DB:       f.DB,
 		Yes:      f.Yes,
 	})
+	if err != nil || !f.Yes {
+		return err
+	}
+	return refreshAfter(ctx, course, f.In, nil)
 }

@@ -52,6 +52,7 @@ func (initCommand) Run(ctx context.Context, course *runner.Course) error {
 	for i := range labs {
 		printLab(&labs[i], course.Settings)
 	}
+	printTerm(course.Settings)
 	if err := printSchedule(course.Settings.Schedule(labs...)); err != nil {
 		return err
 	}
@@ -118,12 +119,10 @@ func printLab(lab *marks.Lab, course *settings.Course) {
 	}
 	fmt.Println()
 	for _, part := range lab.Parts {
-		points := format.Plural(part.Points(), "point")
-		if part.Bonus {
-			points = "bonus " + points
-		}
-		tests := format.Plural(len(part.Tests), "test")
-		fmt.Printf("  %s: %d %s, %d %s\n", part.Name, part.Points(), points, len(part.Tests), tests)
+		fmt.Printf("  %s: %s, %s\n", part.Name, pointsOf(part), format.Counted(len(part.Tests), "test"))
+	}
+	for _, part := range lab.Marked {
+		fmt.Printf("  %s: %s, marked by the staff\n", part.Name, pointsOf(part))
 	}
 	if dropped := stated.Dropped(); dropped != nil {
 		fmt.Printf("  dropped: %s\n", strings.Join(dropped, ", "))
@@ -137,7 +136,28 @@ func printLab(lab *marks.Lab, course *settings.Course) {
 	default:
 		fmt.Printf("  deadlines: see the schedule below. %s\n", lab.Late)
 	}
+	if course.Budget() > 0 {
+		fmt.Printf("  free days: at most %d at each deadline\n", lab.Late.FreeLimit)
+	}
 	printPolicies(lab)
+}
+
+func pointsOf(part marks.Part) string {
+	if part.Bonus {
+		return format.Counted(part.Points(), "bonus point")
+	}
+	return format.Counted(part.Points(), "point")
+}
+
+// printTerm prints the marked work outside the labs, and the budget of free days.
+func printTerm(course *settings.Course) {
+	for _, work := range course.Marked {
+		fmt.Printf("\n%s: %s, %.4g%% of the course grade, marked by the staff\n",
+			work.Name, format.Counted(work.Points, "point"), course.ShareOf(work.Weight))
+	}
+	if course.FreeDays > 0 {
+		fmt.Printf("\nEach student has %s for the term.\n", format.Counted(course.FreeDays, "free late day"))
+	}
 }
 
 // printPolicies prints what data races cost in a lab, and whose earlier labs it is graded on.

@@ -59,6 +59,11 @@ func databaseOf(state *grading.State, named string) grading.Database {
 
 // Run grades, and prints the differences.
 func (r *regradeCommand) Run(ctx context.Context, program *Program, course *runner.Course) error {
+	return refreshAfter(ctx, course, r.New, r.regrade(ctx, program, course))
+}
+
+// regrade locks both folders, and writes the new report.
+func (r *regradeCommand) regrade(ctx context.Context, program *Program, course *runner.Course) error {
 	unlock, err := grading.Lock(ctx, r.Old)
 	if err != nil {
 		return err

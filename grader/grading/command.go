@@ -70,7 +70,12 @@ func storedFlags(options reflect.Value) (flags []string) {
 		case bool:
 			flags = append(flags, flag)
 		case []string:
-			flags = append(flags, format.ShellFlag(flag, strings.Join(v, ",")))
+			if field.Tag.Get("sep") != "none" {
+				v = []string{strings.Join(v, ",")}
+			}
+			for _, item := range v {
+				flags = append(flags, format.ShellFlag(flag, item))
+			}
 		case map[string]string:
 			for _, name := range slices.Sorted(maps.Keys(v)) {
 				flags = append(flags, format.ShellFlag(flag, name+"="+v[name]))

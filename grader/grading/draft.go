@@ -7,6 +7,7 @@ import (
 	"distlabs/grader/internal/disk"
 	"distlabs/grader/internal/journal"
 	"distlabs/grader/marks"
+	"distlabs/grader/people"
 	"distlabs/grader/report"
 	"distlabs/grader/review"
 	"distlabs/grader/review/record"
@@ -29,6 +30,11 @@ func (gr *Grading) createDraft() error {
 
 // publish replaces the report in one transaction.
 func (gr *Grading) publish(r *newReport, grades []*marks.Grade) (briefing *review.Briefing, err error) {
+	maps.Copy(r.inputs.Submissions, gr.Class.Facts())
+	state, now := gr.keep(r), r.inputs.Update(r.past.Was, gr.Lab, grades)
+	// Reading the reports would undo an unfinished change, so this must come before the transaction.
+	now.Record.SetBalances(gr.balancesOf(func() []people.Person { return record.Identities(now.Record.Students) }))
+
 	err = changeReport(gr.Out, func(change *journal.Change) error {
 		if err := gr.moveDraft(change, grades); err != nil {
 			return err
@@ -38,8 +44,6 @@ func (gr *Grading) publish(r *newReport, grades []*marks.Grade) (briefing *revie
 				return err
 			}
 		}
-		maps.Copy(r.inputs.Submissions, gr.Class.Facts())
-		state, now := gr.keep(r), r.inputs.Update(r.past.Was, gr.Lab, grades)
 		past := review.Past{Was: r.past.Was, Uploads: r.past.Uploads.Carried(r.past.Was, now.Record)}
 		facts, err := state.facts(gr.Lab, past, now, grades)
 		if err != nil {

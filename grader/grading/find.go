@@ -135,6 +135,12 @@ func find(course *runner.Course, lab *marks.Lab, o Options) (gr *Grading, err er
 	if err := gr.checkLateRule(); err != nil {
 		return nil, err
 	}
+	if balances := gr.balancesOf(gr.Class.Everyone); balances != nil {
+		gr.Class.GrantFreeDays(balances)
+	}
+	if err := gr.readMarks(); err != nil {
+		return nil, err
+	}
 	return gr, gr.readLists()
 }
 

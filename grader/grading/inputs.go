@@ -31,6 +31,17 @@ const (
 	gradebookCopy  = "gradebook.csv" // a Canvas gradebook that was added after the grading
 )
 
+// marksCopy returns the name of the copy of the -marks file with an index.
+func marksCopy(i int) string { return fmt.Sprintf("marks-%d.csv", i+1) }
+
+// marksCopies returns the paths of the copies of the -marks files in a report.
+func marksCopies(out string) (paths []string) {
+	for i := 0; disk.Exists(filepath.Join(out, Lists, marksCopy(i))); i++ {
+		paths = append(paths, filepath.Join(out, Lists, marksCopy(i)))
+	}
+	return paths
+}
+
 // A listFile holds the contents of a list.
 type listFile struct {
 	text  []byte
@@ -57,7 +68,7 @@ func ListCopies(out string) (paths []string) {
 			paths = append(paths, path)
 		}
 	}
-	return paths
+	return append(paths, marksCopies(out)...)
 }
 
 // CheckCopies returns an error if a crash has emptied the copy of a list. The extensions file may have been empty all
@@ -102,6 +113,7 @@ func (o Options) WithCopies(out string, roster bool) (_ Options, found bool) {
 		return ""
 	}
 	o.Extensions = copyOf(extensionsCopy)
+	o.Marks = marksCopies(out)
 	if roster {
 		o.Roster = copyOf(rosterCopy)
 		if o.Extensions != "" && sameText(o.Roster, o.Extensions) {
@@ -121,6 +133,9 @@ func sameText(a, b string) bool {
 // readLists reads the lists for the copies. The files may change while the tests run.
 func (gr *Grading) readLists() (err error) {
 	paths := map[string]string{rosterCopy: gr.Roster, extensionsCopy: gr.Extensions}
+	for i, path := range gr.Marks {
+		paths[marksCopy(i)] = path
+	}
 	added := filepath.Join(cmp.Or(gr.Regrades, gr.Out), Lists, gradebookCopy)
 	if disk.Exists(added) && gr.previous.record.HasNewerGradebook(gr.roster, gr.Lab) {
 		paths[gradebookCopy] = added
@@ -154,6 +169,12 @@ func (gr *Grading) aboutCopies() (unused []string) {
 		if named, read := paths[0], paths[1]; named != read && read != "" && !sameText(named, read) {
 			unused = append(unused, fmt.Sprintf("the matches and times in %s, because it is not the file that was "+
 				"used for grading. The copy in %s is used instead", named, read))
+		}
+	}
+	for i, read := range gr.Marks[:min(len(gr.Marks), len(given.Marks))] {
+		if named := given.Marks[i]; named != read && gr.Lab.Marked != nil && disk.Exists(named) && !sameText(named, read) {
+			unused = append(unused, fmt.Sprintf("any new marks in %s, because regrade uses the report's copy. "+
+				"To apply them, run grade", named))
 		}
 	}
 	return unused
@@ -217,5 +238,6 @@ func (gr *Grading) withGivenLists() Options {
 	o := gr.Options
 	o.Roster = gr.givenOptions.Roster
 	o.Extensions = gr.givenOptions.Extensions
+	o.Marks = gr.givenOptions.Marks
 	return o
 }

@@ -44,13 +44,16 @@ func (gr *Grading) asideFolder() string {
 // asideName returns the name of the folder to which a later grading moves the report.
 func (k *State) asideName() string { return k.Lab + "-" + k.When.Format("2006-01-02-1504") }
 
+// WasMovedAside reports whether a later grading into the same folder has moved the report to where it is.
+func (k *State) WasMovedAside() bool { return strings.HasPrefix(filepath.Base(k.Out), k.asideName()) }
+
 // IsBackupOf reports whether a grading has moved the report aside, and a later report on the same class covers all of
 // its parts and submissions.
 func (s *Stored) IsBackupOf(later *Stored) bool {
 	isMissing := func(g *marks.Grade) bool {
 		return !slices.ContainsFunc(later.Grades, func(o *marks.Grade) bool { return record.Key(o) == record.Key(g) })
 	}
-	return strings.HasPrefix(filepath.Base(s.Out), s.asideName()) && later.When.After(s.When) &&
+	return s.WasMovedAside() && later.When.After(s.When) &&
 		!isOtherLab(s.State, s.Grades, later.Lab) && !slices.ContainsFunc(s.Grades, isMissing) &&
 		!record.CohortIn(s.Out, s.Dates).IsOtherThan(record.CohortIn(later.Out, later.Dates))
 }
@@ -107,10 +110,9 @@ func isOther(state *State, grades []*marks.Grade, lab *marks.Lab, found []*class
 
 // isOtherLab reports whether a report is about another lab, or contains parts that are not graded now.
 func isOtherLab(state *State, grades []*marks.Grade, lab *marks.Lab) bool {
-	notGraded := func(old marks.PartScore) bool {
-		return !slices.ContainsFunc(lab.Parts, func(p marks.Part) bool { return p.Name == old.Name })
-	}
+	names := lab.PartNames()
+	notGraded := func(old marks.PartScore) bool { return !slices.Contains(names, old.Name) }
 	return state.Lab != lab.Dir || slices.ContainsFunc(grades, func(g *marks.Grade) bool {
-		return slices.ContainsFunc(g.Parts, notGraded)
+		return slices.ContainsFunc(g.AllParts(), notGraded)
 	})
 }

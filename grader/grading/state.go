@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"distlabs/grader/internal/calendar"
 	"distlabs/grader/internal/disk"
 	"distlabs/grader/internal/locate"
 	"distlabs/grader/review/record"
@@ -93,6 +94,9 @@ func (gr *Grading) keep(r *newReport) State {
 		CollectedAt: r.collectedAt,
 	}
 }
+
+// ReadAt returns when the submissions were read, which for a regrade was before its grading.
+func (k *State) ReadAt() time.Time { return calendar.Or(k.CollectedAt, k.When) }
 
 // RegradedCopies returns the folders of the reports that regrade has made from this one, and that still exist. An
 // interrupted regrade doesn't count, because repeating it copies the decisions again.

@@ -3,6 +3,8 @@ package marks
 import (
 	"cmp"
 	"slices"
+
+	"distlabs/grader/internal/format"
 )
 
 // This file has all of the arithmetic between the points that the tests earned and a grade's total.
@@ -20,6 +22,7 @@ type AdjustmentKind int
 const (
 	ForRaces AdjustmentKind = iota
 	ForOverrides
+	ForMarks
 	ForCorrection
 	ForLateness
 )
@@ -29,19 +32,20 @@ func (g *Grade) Earned() int {
 	return g.Total(func(p PartScore) int {
 		p = p.AsRun()
 		return p.Points + p.RaceCost
-	})
+	}) - g.markedPoints()
 }
 
 // Adjustments returns the steps that lead from [Grade.Earned] to the total, one of each kind. A deduction takes at most
 // the points that are left. An override also cancels its test's data race, so that counts as a part of the override.
 func (g *Grade) Adjustments() []Adjustment {
-	afterRaces := g.Total(func(p PartScore) int { return p.AsRun().Points })
-	afterOverrides := g.Subtotal()
-	afterCorrection := g.afterCorrection(afterOverrides)
+	marked, subtotal := g.markedPoints(), g.Subtotal()
+	afterRaces := g.Total(func(p PartScore) int { return p.AsRun().Points }) - marked
+	afterCorrection := g.afterCorrection(subtotal)
 	return []Adjustment{
 		{ForRaces, afterRaces - g.Earned()},
-		{ForOverrides, afterOverrides - afterRaces},
-		{ForCorrection, afterCorrection - afterOverrides},
+		{ForOverrides, subtotal - marked - afterRaces},
+		{ForMarks, marked},
+		{ForCorrection, afterCorrection - subtotal},
 		{ForLateness, g.Charge().On(afterCorrection).Points - afterCorrection},
 	}
 }
@@ -58,7 +62,7 @@ func (ps PartScore) AsRun() PartScore {
 	return ps
 }
 
-// Subtotal returns the sum of the parts' points. It includes races and overrides, but not the deductions for a
+// Subtotal returns the sum of the parts' points. It includes races, overrides and marks, but not the deductions for a
 // correction or for lateness.
 func (g *Grade) Subtotal() int { return g.Total(func(p PartScore) int { return p.Points }) }
 
@@ -118,8 +122,22 @@ type Net struct {
 func (c Charge) On(points int) Net { return Net{max(0, points-c.Cost), c} }
 
 // Compare returns a positive number if n is better for the student than other, a negative number if it is worse, and
-// otherwise 0. Whether another time, deadline or commit would change a grade is decided here, and nowhere else.
-func (n Net) Compare(other Net) int { return cmp.Compare(n.Points, other.Points) }
+// otherwise 0. With equal points, it is better to use fewer free days. Whether another time, deadline or commit would
+// change a grade is decided here, and nowhere else.
+func (n Net) Compare(other Net) int {
+	return cmp.Or(cmp.Compare(n.Points, other.Points), cmp.Compare(other.Charge.Free, n.Charge.Free))
+}
+
+// String returns the points, and the free days if the work uses any.
+func (n Net) String() string { return format.Counted(n.Points, "point") + n.Charge.AndFreeDays() }
+
+// AndFreeDays returns the free days for the end of a phrase with the points, or "" if there are none.
+func (c Charge) AndFreeDays() string {
+	if c.Free == 0 {
+		return ""
+	}
+	return " with " + format.Counted(c.Free, "free day")
+}
 
 // Net returns what the grade is worth.
 func (g *Grade) Net() Net { return Net{g.Points, g.Charge()} }
@@ -137,5 +155,5 @@ func (g *Grade) GainIf(c Charge) int { return g.NetIf(c).Compare(g.Net()) }
 // Compare is [Net.Compare] for the same work with two charges, however many points it has.
 func (c Charge) Compare(other Charge) int { return c.On(Unlimited).Compare(other.On(Unlimited)) }
 
-// IsFree reports whether the charge leaves every grade as it would be on time.
+// IsFree reports whether the charge costs neither points nor free days.
 func (c Charge) IsFree() bool { return c.Compare(Charge{}) == 0 }

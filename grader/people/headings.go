@@ -93,6 +93,12 @@ var headings = func() map[string]column {
 	return all
 }()
 
+// IsHeading reports whether a column with this heading has a meaning in a roster or a list.
+func IsHeading(heading string) bool {
+	_, isKnown := headings[letters(heading)]
+	return isKnown
+}
+
 // identify are the columns that identify students. A list needs one of them.
 var identify = []column{who, name, last, number, login, email, anyID, canvas, moodle}
 

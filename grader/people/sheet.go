@@ -38,8 +38,12 @@ func (l *List) Sheet() (s sheet.Sheet, read func(sheet.Line) Row) {
 	second := t.secondTable()
 	s.Width = cmp.Or(second, t.width())
 	s.Variants = l.variants
+	fields := t.heads.fields
 	for _, r := range slices.Concat(t.titles, t.rows) {
-		line := sheet.Line{Number: r.line, Flaw: r.flaw}
+		if r.isHeadings {
+			fields = r.fields
+		}
+		line := sheet.Line{Number: r.line, Flaw: r.flaw, IsHeadings: r.isHeadings, IsTooLong: r.fields > fields}
 		for i := range r.cells {
 			line.Cells = append(line.Cells, r.cell(i))
 		}

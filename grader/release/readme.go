@@ -36,8 +36,10 @@ type readmeData struct {
 	Part      string // the part with which they begin
 	Labs      []labRow
 	Schedule  []settings.Assignment
-	Weights   bool     // a lab has a share of the grade
-	Late      []string // the rules for late submissions
+	Weights   bool        // a lab has a share of the grade
+	Late      []string    // the rules for late submissions
+	FreeDays  string      // the rule for free late days; "" if the course has none
+	Marked    []markedRow // the work outside the labs
 	Lessons   []lesson
 	Models    string // the path of the page that joins the labs; "" if the release has none
 	Tutorial  string // the path of the page about projects; "" if the release has none
@@ -58,6 +60,12 @@ type labRow struct {
 	Points int
 	Bonus  int
 	Share  string // the lab's share of the course grade; "" if it has none
+}
+
+// A markedRow is a row about work outside the labs, in the README's table of labs.
+type markedRow struct {
+	Name, Share string
+	Points      int
 }
 
 // opened is a row in the README's table of the files that students open.
@@ -161,6 +169,11 @@ func (r *Release) readmeText(onSite bool) ([]byte, error) {
 	data.Name, data.Contact = r.course.nameAndContact()
 	data.First, data.Part = r.start()
 	data.Schedule = r.course.Settings.Schedule(r.labs...)
+	data.FreeDays = r.freeDaysRule()
+	for _, work := range r.course.Settings.MarkedWork() {
+		data.Marked = append(data.Marked, markedRow{work.Name, percent(r.course.Settings.ShareOf(work.Weight)), work.Points})
+		data.Weights = true
+	}
 	data.Lessons = r.lessons()
 	if r.Files[modelsPage] != nil {
 		data.Models = modelsPage
@@ -201,22 +214,49 @@ func (c *Course) nameAndContact() (name, contact string) {
 
 func (r *Release) row(lab Lab) labRow {
 	row := labRow{Lab: lab, Points: lab.Points()}
-	for _, part := range lab.Parts {
+	for _, part := range lab.AllParts() {
 		if part.Bonus {
 			row.Bonus += part.Points()
 		}
 	}
 	if share := r.course.Settings.Share(lab.Dir); share > 0 {
-		row.Share = fmt.Sprintf("%.3g %%", share)
+		row.Share = percent(share)
 	}
 	return row
+}
+
+func percent(share float64) string { return fmt.Sprintf("%.3g %%", share) }
+
+// freeDaysRule describes the free late days, or returns "".
+func (r *Release) freeDaysRule() string {
+	budget := r.course.Settings.Budget()
+	if budget == 0 {
+		return ""
+	}
+	var limits []int
+	var named []string
+	for _, lab := range r.labs {
+		if r.course.Settings.Lab(lab.Dir) != nil {
+			limits = append(limits, lab.Late.FreeLimit)
+			named = append(named, fmt.Sprintf("%d in %s", lab.Late.FreeLimit, lab.Dir))
+		}
+	}
+	rule := fmt.Sprintf("You have %s for the term.", format.Counted(budget, "free late day"))
+	if limits = slices.Compact(limits); len(limits) > 1 {
+		rule += fmt.Sprintf(" At each deadline, you can use at most %s.", format.Series(named, "and"))
+	} else if len(limits) == 1 && limits[0] < budget {
+		rule += fmt.Sprintf(" You can use at most %d at each deadline.", limits[0])
+	}
+	return rule + " They are used automatically, in the order of the deadlines, and each report says how many you have " +
+		"left. A pair can use only the days that both partners have, and both are charged. If you submit with git, a late " +
+		"push uses free days whenever it improves your score, even by one point."
 }
 
 // lateRules returns the rule for late submissions of each lab that has one, or one rule if it applies to all labs.
 func (r *Release) lateRules() []string {
 	var rules, named []string
 	for _, lab := range r.labs {
-		if lab.Late.PerDay > 0 {
+		if lab.Late.PerDay > 0 || lab.Late.TakesAll {
 			rules = append(rules, lateRule(lab.Late))
 			named = append(named, lab.Dir+": "+lateRule(lab.Late))
 		}

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"slices"
@@ -109,9 +110,19 @@ func hasFullScore(g *marks.Grade) bool {
 }
 
 func newStudentTable(v *classView) *studentTable {
-	t := &studentTable{Columns: columnsOf(v.Report.Lab), Choices: choicesOf(v), Rows: []*studentRow{}}
+	hasFreeDays := v.Outcome.Record.Balances() != nil
+	t := &studentTable{Columns: columnsOf(v.Report.Lab, hasFreeDays), Choices: choicesOf(v), Rows: []*studentRow{}}
+	authors := make(map[string][]*review.Student) // by submission
+	for _, s := range v.Outcome.Students {
+		authors[s.Recorded.Submission] = append(authors[s.Recorded.Submission], s)
+	}
 	for _, g := range v.Grades {
 		row := t.rowOf(v.Report.Lab, g)
+		if hasFreeDays {
+			row.addCell(unknown, marks.Pass)
+			row.addCell(unknown, marks.Pass)
+			row.setFreeDays(authors[record.Key(g)])
+		}
 		if g.Provisional && v.Outcome.HasStudent(g) { // otherwise the held grade has its own row
 			t.choose(row, byStatus, statusNotFinal)
 		}
@@ -121,9 +132,11 @@ func newStudentTable(v *classView) *studentTable {
 		}
 		t.Rows = append(t.Rows, row)
 	}
-	for _, g := range v.Outcome.Results() {
-		if !record.Submitted(g) {
-			t.Rows = append(t.Rows, t.rowWithout(g))
+	for _, s := range v.Outcome.Students {
+		if !record.Submitted(s.Result) {
+			row := t.rowWithout(s.Result)
+			row.setFreeDays([]*review.Student{s})
+			t.Rows = append(t.Rows, row)
 		}
 	}
 	slices.SortStableFunc(t.Rows, func(a, b *studentRow) int { return review.CompareNames(a.Name, b.Name) })
@@ -141,23 +154,27 @@ func newStudentTable(v *classView) *studentTable {
 	return t
 }
 
-func columnsOf(lab *marks.Lab) []column {
+func columnsOf(lab *marks.Lab, hasFreeDays bool) []column {
 	columns := []column{{Name: "name", Heading: "Student"}, {Name: "points", Heading: "Points", Number: true}}
 	if lab.RunsOnOthers() {
 		columns = append(columns,
 			column{Name: "own", Heading: "Own", Number: true},
 			column{Name: "reference", Heading: "Reference", Number: true})
 	}
-	for _, part := range lab.Parts {
+	for _, part := range lab.AllParts() {
 		c := column{Name: part.Name, Heading: part.Name, Note: fmt.Sprintf("of %d", part.Points()), Number: true}
 		if part.Bonus {
 			c.Note = fmt.Sprintf("%d bonus", part.Points())
 		}
 		columns = append(columns, c)
 	}
-	return append(columns,
-		column{Name: "passed", Heading: "Tests", Note: "passed", Number: true},
-		column{Name: "findings", Heading: "Findings"})
+	columns = append(columns, column{Name: "passed", Heading: "Tests", Note: "passed", Number: true})
+	if hasFreeDays {
+		columns = append(columns,
+			column{Name: "free_days_used", Heading: "Free days", Note: "used", Number: true},
+			column{Name: "free_days_left", Heading: "Free days", Note: "left", Number: true})
+	}
+	return append(columns, column{Name: "findings", Heading: "Findings"})
 }
 
 func choicesOf(v *classView) map[string][]choice {
@@ -177,7 +194,7 @@ func choicesOf(v *classView) map[string][]choice {
 		}
 		choices[byTest] = append(choices[byTest], c)
 	}
-	for _, part := range r.Lab.Parts {
+	for _, part := range r.Lab.AllParts() {
 		choices[byPart] = append(choices[byPart], choice{Name: part.Name})
 	}
 	for _, s := range statuses {
@@ -218,6 +235,16 @@ func (t *studentTable) rowOf(lab *marks.Lab, g *marks.Grade) *studentRow {
 			}
 		}
 	}
+	for _, m := range g.Marks {
+		if m.IsPending {
+			row.addCell(unknown, marks.Pass)
+			continue
+		}
+		row.addCell(m.Points, marks.Pass)
+		if m.Points < m.Max {
+			t.choose(row, byPart, m.Name)
+		}
+	}
 	row.addCell(passed, marks.Pass)
 	if included {
 		eachViolation(g, wasAttempted, func(_ string, e marks.Evidence) { t.choose(row, byRule, e.Rule) })
@@ -240,8 +267,8 @@ func findingsOf(g *marks.Grade) (all []marks.Finding) {
 	}
 	for _, l := range lossesOf(g) {
 		switch l.kind {
-		case lostToOverride, lostInReview, lostToCorrection, lostToLateness: // the row has separate labels for these
-		case pendingReview:
+		case lostToOverride, lostInReview, lostToMark, lostToCorrection, lostToLateness: // the row shows these separately
+		case pendingReview, pendingMark:
 			add(l.summary(g), marks.Broken)
 		default:
 			add(l.summary(g), marks.Fail)
@@ -324,6 +351,28 @@ func (row *studentRow) addCell(number int, v marks.Verdict) {
 	}
 	row.Cells = append(row.Cells, c)
 	row.Keys = append(row.Keys, number)
+}
+
+// setFreeDays fills in the row's last two cells, if its students have free days. Partners can have different balances, and
+// the row sorts by the lowest.
+func (row *studentRow) setFreeDays(students []*review.Student) {
+	if len(students) == 0 || students[0].Recorded.FreeDays == nil {
+		return
+	}
+	var used, left []int
+	for _, s := range students {
+		days, isKnown := s.DaysLeft()
+		if !isKnown {
+			days = unknown
+		}
+		left = append(left, days)
+		used = append(used, cmp.Or(s.Recorded.FreeDays, new(record.FreeDays)).Used)
+	}
+	for i, numbers := range [][]int{slices.Compact(used), slices.Compact(left)} {
+		text := strings.ReplaceAll(list(numbers, len(numbers)), strconv.Itoa(unknown), "–")
+		row.Cells[len(row.Cells)-2+i] = numberCell{Text: text}
+		row.Keys[len(row.Keys)-2+i] = slices.Min(numbers)
+	}
 }
 
 func (row *studentRow) firstFinding() string {

@@ -28,6 +28,9 @@ func commitLines(g *marks.Grade) (lines []string) {
 	for i, other := range c.Candidates {
 		switch {
 		case i == c.Counted, isFull && i > c.Counted:
+		case other.Charge().IsClosed() && other.At.Before(c.ClosesAt) && g.DaysLeft != nil:
+			lines = append(lines, fmt.Sprintf("We skipped %s, because it is later than your free days allow for %s.",
+				other.Commit, choose.GradedParts(g)))
 		case other.Charge().IsClosed():
 			lines = append(lines, fmt.Sprintf("We skipped %s, because it has work from after the closing time for %s.",
 				other.Commit, choose.GradedParts(g)))
@@ -90,6 +93,8 @@ func whyItCounts(g *marks.Grade) string {
 		return ", because it is your last commit before the deadline"
 	case c.Rule.TakesNewest() && len(c.Candidates) == 1:
 		return ", because it is your newest commit"
+	case marks.IsClosed(g) && g.Lateness.IsUncovered:
+		return ", but it earns no points because it is later than your free days allow"
 	case marks.IsClosed(g):
 		return ", but it earns no points because its work came after the closing time"
 	case g.Withheld > 0 || slices.ContainsFunc(c.Candidates, scoresMore):
@@ -106,9 +111,9 @@ func whyItCounts(g *marks.Grade) string {
 
 func afterPenalty(c marks.Candidate) string {
 	if c.Penalty == 0 {
-		return ""
+		return c.Charge().AndFreeDays()
 	}
-	return fmt.Sprintf(" after its %d-point late penalty", c.Penalty)
+	return fmt.Sprintf("%s after its %d-point late penalty", c.Charge().AndFreeDays(), c.Penalty)
 }
 
 // IgnoredWork returns a line for each student whose newest work doesn't count.

@@ -79,13 +79,27 @@ var adjustmentRows = map[marks.AdjustmentKind]func(*marks.Grade, marks.Adjustmen
 		}
 		return row
 	},
+	marks.ForMarks: func(g *marks.Grade, _ marks.Adjustment) sumRow {
+		row := sumRow{Label: "Marks by the staff"}
+		for _, m := range g.Marks {
+			if m.Points < m.Max && !m.IsPending {
+				m.Comment = "" // it is among the losses
+			}
+			row.Notes = append(row.Notes, sumNote{Text: m.Says()})
+		}
+		return row
+	},
 	marks.ForCorrection: func(g *marks.Grade, a marks.Adjustment) sumRow {
 		return sumRow{Label: "Files " + correctedLabel(g) + " by the staff", Notes: notes(shortfallOf(g, a))}
 	},
 	marks.ForLateness: func(g *marks.Grade, a marks.Adjustment) sumRow {
 		row := sumRow{Label: "Late penalty", Notes: notes(shortfallOf(g, a))}
-		if charge := g.Charge(); charge.IsClosed() {
+		if charge := g.Charge(); charge.IsClosed() && g.Lateness.IsUncovered {
+			row.Notes = notes("The work is later than its free days allow, so it earns no points.")
+		} else if charge.IsClosed() {
 			row.Notes = notes("The work came after the closing time, so it earns no points.")
+		} else if charge.Free > 0 {
+			row.Label += fmt.Sprintf(" for %s, of which %d %s free", format.Counted(charge.Days, "late day"), charge.Free, format.Agreeing(charge.Free, "was", "were"))
 		} else if charge.Days > 0 {
 			row.Label += " for " + format.Counted(charge.Days, "late day")
 		}

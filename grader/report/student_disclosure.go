@@ -46,6 +46,10 @@ func (d *Disclosure) ForStudent(g *marks.Grade) (*marks.Grade, error) {
 	if g.Rejection != nil {
 		restoreOwnLines(g.LeftOut, g.Rejection.Lines, shown.Rejection.Lines)
 	}
+	shown.Marks = slices.Clone(g.Marks) // the staff wrote the comments for the student
+	for i := range shown.Marks {
+		shown.Marks[i].Problem = ""
+	}
 	if shown.Corrected != nil {
 		shown.Corrected.By = ""
 	}

@@ -61,6 +61,13 @@ func WriteUnfinished(w io.Writer, g *marks.Grade, why string) error {
 	for _, part := range withoutStubFailures(g).Parts {
 		result.Tests = append(result.Tests, gradescopeOfPart(part)...)
 	}
+	for _, m := range g.Marks {
+		entry := gradescopeTest{Name: m.Name, Output: m.Says(), Visibility: "visible", Tags: []string{m.Name}}
+		if !m.IsPending {
+			entry.GradescopePoints = &GradescopePoints{m.Points, m.Max}
+		}
+		result.Tests = append(result.Tests, entry)
+	}
 	return writeJSON(w, result)
 }
 

@@ -35,6 +35,9 @@ func writeMarkdown(w io.Writer, g *marks.Grade) error {
 		p("| %s, %s%s | %d / %d%s | %d / %d |",
 			part.Name, part.Title, bonus, part.Points, part.Max, skippedLabel(g, part), passed, len(part.Tests))
 	}
+	for _, m := range g.Marks {
+		p("| %s, %s | %d / %d | |", m.Name, m.Score().Title, m.Points, m.Max)
+	}
 	fold := func(summary, body string) { p("\n<details><summary>%s</summary>\n\n%s\n\n</details>", summary, body) }
 	fold("Results of each test", codeBlock(textOf(func(p printer) { writeParts(g, p) })))
 	if sentences := calculationOf(g); sentences != nil {

@@ -84,8 +84,12 @@ func causeRows(g *marks.Grade) (rows []string) {
 	if others > 0 {
 		add(rest.column(), format.Counted(others, "other cause"))
 	}
-	if marks.IsClosed(g) {
+	if marks.IsClosed(g) && g.Lateness.IsUncovered {
+		add("", "submitted later than the free days allow")
+	} else if marks.IsClosed(g) {
 		add("", "submitted after the closing time")
+	} else if free := g.Charge().Free; free > 0 {
+		add("", "used "+format.Counted(free, "free day"))
 	} else if marks.IsLate(g) && g.Lateness.Points == 0 {
 		add("", "submitted late, with no penalty")
 	}

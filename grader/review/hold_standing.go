@@ -27,7 +27,8 @@ type Standing struct {
 	Open     string   // why the points are not final, or ""
 	Note     string   // a doubt that does not keep the points from counting, or ""
 
-	Grade *marks.Grade // the result that Points comes from
+	Grade    *marks.Grade // the result that Points comes from
+	Recorded *record.Student
 
 	// OpenUntil is the student's closing time if they could still submit better work after the grading, or else zero.
 	OpenUntil time.Time
@@ -53,6 +54,7 @@ func (a *Assessment) Standings(newRows []record.Extension) (all []Standing) {
 			Points:   g.Points,
 			Deducted: g.Subtotal() - g.Points,
 			Grade:    g,
+			Recorded: recorded,
 			Missing:  record.Absent(g) && g.OverriddenTests() == 0,
 			Listed:   recorded.Listed,
 			OnRoster: recorded.OnRoster,
@@ -89,7 +91,7 @@ func (f gradeFacts) couldSubmitBetter(deadline time.Time) bool {
 	if !readAt.Before(f.lab.Late.Closing(deadline)) {
 		return false
 	}
-	return f.lab.Late.Charge(marks.Timing{At: readAt, Deadline: deadline}).On(choose.Attainable(g)).Compare(g.Net()) > 0
+	return f.lab.Late.Charge(f.timingAt(readAt, deadline)).On(choose.Attainable(g)).Compare(g.Net()) > 0
 }
 
 // addFinality adds whether a student's points count for the course grade, and what the gradebook has in their place.

@@ -79,9 +79,10 @@ func changedScoring(course *runner.Course, s *grading.Stored) (changed []string)
 			changed = append(changed, p.Key)
 		}
 	}
-	for _, part := range was.Parts { // a part that was added since has its own report
-		i := slices.IndexFunc(is.Parts, func(p marks.Part) bool { return p.Name == part.Name })
-		if i < 0 || !sameScoring(part, is.Parts[i]) {
+	now := is.AllParts()
+	for _, part := range was.AllParts() { // a part that was added since has its own report
+		i := slices.IndexFunc(now, func(p marks.Part) bool { return p.Name == part.Name })
+		if i < 0 || !sameScoring(part, now[i]) {
 			changed = append(changed, "part "+part.Name)
 		}
 	}
@@ -104,10 +105,7 @@ type timingChange struct {
 }
 
 func timingToday(course *runner.Course, s *grading.Stored) timingChange {
-	var parts []string
-	for _, part := range s.Lab.Parts {
-		parts = append(parts, part.Name)
-	}
+	parts := s.Lab.PartNames()
 	today := optionsToday(course, s, parts)
 	t := timingChange{gradedAt: s.When, oldRule: s.Lab.Late, newRule: s.Lab.Late}
 	if lab, err := today.GradedLab(course); err == nil { // otherwise labs.go no longer has one of the parts
@@ -158,8 +156,9 @@ func (t timingChange) affects(student review.Standing) bool {
 		return g.Lateness.Late
 	}
 	return slices.ContainsFunc(t.deadlinesInsteadOf(own.Deadline), func(deadline time.Time) bool {
-		now := t.newRule.Charge(marks.Timing{At: own.At, Deadline: deadline})
-		return g.GainIf(now) != 0 || now.Days > 0 && mayHaveBetterCommit
+		now := t.newRule.Charge(own.With(own.At, deadline))
+		mayUseMoreDays := now.Days > now.Free && t.newRule.FreeLimit > t.oldRule.FreeLimit
+		return g.GainIf(now) != 0 || now.Days > 0 && mayHaveBetterCommit || mayUseMoreDays
 	})
 }
 

@@ -17,6 +17,11 @@ import (
 // Folders returns the folders in which commands look for reports, unless the staff name them.
 func Folders() []string { return foldersAt("out") }
 
+// foldersNear returns the folders in, next to and directly above a report's folder, and that folder itself.
+func foldersNear(out string) []string {
+	return slices.Sorted(slices.Values(foldersAt(filepath.Join(out, ".."), filepath.Clean(out))))
+}
+
 // foldersAt returns the folders directly in each of dirs, and dirs themselves. It lists each folder once.
 func foldersAt(dirs ...string) []string {
 	var all []string

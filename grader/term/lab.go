@@ -43,7 +43,7 @@ func readLab(
 		for _, text := range r.warnings {
 			remark(warning.GradesByHand.Textf("%s: %s", r.Dir, text).String())
 		}
-		for _, part := range r.Lab.Parts {
+		for _, part := range r.Lab.AllParts() {
 			if other, twice := in[part.Name]; twice {
 				return lab, fmt.Errorf("%s and %s both cover part %s: list only the reports that count, as in %s "+
 					"total REPORT REPORT", other, r.Dir, part.Name, format.Grader())
@@ -66,16 +66,18 @@ func readLab(
 func checkCovered(
 	course *settings.Course, row *marks.Lab, reports []*grading.Stored, in map[string]string, remark func(string),
 ) error {
-	var missing, missingBonus []string
-	for _, part := range row.Parts {
+	var missing, missingBonus, unmarked []string
+	for _, part := range row.AllParts() {
 		isOlder := func(stored *grading.Stored) bool { return stored.Predates(part) }
 		switch due, _ := course.Lab(row.Dir).DeadlineOf(part.Name); {
 		case in[part.Name] != "", part.Bonus && part.Points() == 0:
+		case part.Tests == nil && len(in) > 0 && !due.After(time.Now()):
+			unmarked = append(unmarked, part.Name)
 		case !part.Bonus:
 			missing = append(missing, part.Name)
 		case due.After(time.Now()):
 			remark(fmt.Sprintf("left out: bonus part %s of %s, because it isn't due yet", part.Name, row.Dir))
-		case course.Lab(row.Dir).Parts == nil && slices.ContainsFunc(reports, isOlder):
+		case course.Lab(row.Dir).Parts == nil && part.Tests != nil && slices.ContainsFunc(reports, isOlder):
 			remark(fmt.Sprintf("left out: bonus part %s of %s, because it was added after the lab was graded", part.Name, row.Dir))
 		default:
 			missingBonus = append(missingBonus, part.Name)
@@ -85,6 +87,10 @@ func checkCovered(
 		return fmt.Errorf("no report covers %s of %s: grade it, or list all the report folders. To compute "+
 			"grades without this lab, set its weight to 0 in %s",
 			strings.Join(missing, ", "), row.Dir, settings.File)
+	}
+	if unmarked != nil {
+		return fmt.Errorf("no report covers %s of %s: grade the parts with the same deadline again, with -marks, and "+
+			"add it to any -parts flag", strings.Join(unmarked, ", "), row.Dir)
 	}
 	if missingBonus != nil {
 		return fmt.Errorf("no report covers bonus %s %s of %s: grade it, or list only the parts that you use under "+

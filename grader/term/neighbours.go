@@ -2,7 +2,6 @@ package term
 
 import (
 	"cmp"
-	"path/filepath"
 	"slices"
 	"strings"
 
@@ -17,7 +16,7 @@ import (
 // of grading only breaks ties, so that regrading an old lab doesn't bring its pairs back.
 func Neighbours(o *grading.Options, class record.Cohort) []grading.Neighbour {
 	var same, others []grading.Neighbour
-	for _, dir := range slices.Sorted(slices.Values(foldersAt(filepath.Join(o.Out, ".."), filepath.Clean(o.Out)))) {
+	for _, dir := range foldersNear(o.Out) {
 		state, err := grading.Read(dir)
 		if err != nil {
 			continue

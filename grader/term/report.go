@@ -1,6 +1,8 @@
 package term
 
 import (
+	"cmp"
+
 	"distlabs/grader/grading"
 	"distlabs/grader/marks"
 	"distlabs/grader/review"
@@ -30,7 +32,15 @@ func Assess(course *runner.Course, s *grading.Stored, rosters Rosters) (*Report,
 	if err != nil {
 		return nil, err
 	}
+	stored := past.Was.Clone()
 	rosters.addTo(past.Was, lab, s)
+	if s.Settings.Budget() > 0 && course.Settings.Budget() > 0 {
+		past.Was.SetBalances(cmp.Or(rosters.shelf, newShelf(course)).balancesIn(s.State, lab, past.Was, rosters.named))
+	}
+	newMarks, err := s.NewMarks(past.Was, rosters.sheets)
+	if err != nil {
+		return nil, err
+	}
 	facts, err := s.FactsWith(lab, past, rosters.class)
 	if err != nil {
 		return nil, err
@@ -42,10 +52,14 @@ func Assess(course *runner.Course, s *grading.Stored, rosters Rosters) (*Report,
 		Students: class.Standings(s.NewExtensions(past.Was)),
 		warnings: rosters.gradebookWarnings(course, s, class.Unseen()),
 	}
+	holdNewExcuses(s, stored, r.Students)
 	hasChangedSettings := holdChangedSettings(course, s, r.Students)
 	r.Renewal = holdStale(course.Settings, s.State, r.Students, facts.At)
 	if r.Renewal == "" && hasChangedSettings {
 		r.Renewal = renewalForSettings(course, s)
+	}
+	if holdNewMarks(newMarks, r.Students) && r.Renewal == "" {
+		r.Renewal = "Grade again with the current marks: " + rosters.gradeCommand(s)
 	}
 	return r, nil
 }

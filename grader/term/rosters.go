@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"distlabs/grader/grading"
+	"distlabs/grader/intake/marksheet"
 	"distlabs/grader/marks"
 	"distlabs/grader/people"
 	"distlabs/grader/review/record"
@@ -17,6 +18,10 @@ type Rosters struct {
 	class      *record.Roster   // lists the students who get a grade; may be nil
 	gradebooks []*record.Roster // the named files that may contain this lab's grades
 	borrowed   *record.Roster   // see shareNewestGradebook; may be nil
+	sheets     marksheet.Sheets // the named files with marks
+
+	shelf *shelf   // for the free days; may be nil
+	named []string // the reports that the staff have named
 }
 
 // readRosters reads the files that the staff have named, which may belong to other labs than s. If a file is a grading

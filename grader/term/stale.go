@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"distlabs/grader/grading"
-	"distlabs/grader/internal/calendar"
 	"distlabs/grader/internal/format"
 	"distlabs/grader/internal/locate"
 	"distlabs/grader/marks/settings"
@@ -20,7 +19,7 @@ const midtermAge = 24 * time.Hour
 // says how to update the report. A midterm total can't wait for every closing time, so it takes the points of a recent
 // grading with a note.
 func holdStale(course *settings.Course, s *grading.State, students []review.Standing, now time.Time) (renewal string) {
-	allowsOpen := isMidterm(course, now) && now.Sub(calendar.Or(s.CollectedAt, s.When)) < midtermAge
+	allowsOpen := isMidterm(course, now) && now.Sub(s.ReadAt()) < midtermAge
 	hasNewExtension := false
 	var openUntil time.Time // the last closing time of the students who are held because they could submit
 	for i := range students {

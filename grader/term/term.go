@@ -3,7 +3,7 @@
 //
 //	t, err := term.Open(ctx, course, term.Options{Remark: print})
 //	defer t.Close()
-//	for _, student := range term.Students(t.Labs) {
+//	for _, student := range t.Students {
 //		standing, isFound := student.In(t.Reports[0])
 //	}
 //
@@ -11,7 +11,8 @@
 // or a new extension may have changed since the grading. Students of two reports are joined only if they are certainly
 // the same.
 //
-// The package changes no report, and runs no test. A grading gets the other reports through [Neighbours].
+// The package runs no test, and changes a report only in [Refresh]. A grading gets the other reports through [Neighbours],
+// and its students' free days through [Balances].
 package term
 
 import (
@@ -21,6 +22,7 @@ import (
 	"strings"
 
 	"distlabs/grader/grading"
+	"distlabs/grader/intake/marksheet"
 	"distlabs/grader/internal/format"
 	"distlabs/grader/internal/locate"
 	"distlabs/grader/marks/settings"
@@ -33,6 +35,9 @@ type Term struct {
 	Labs    []Lab     // those with a weight, in the order of the table
 	Reports []*Report // of all these labs, in the order of their folders
 
+	Students []*Student // see the function [Students]
+	Marked   []Marked   // the work outside the labs that has a weight
+
 	unlocks []func()
 }
 
@@ -40,6 +45,7 @@ type Term struct {
 type Options struct {
 	Folders []string // nil for the reports in [Folders], except for those on a sample class
 	Rosters []string // the final roster, or the labs' latest worksheets
+	Marks   []string // the sheets with marks; nil for those that the reports were graded with
 
 	// Remark gets a line about each report or part that is left out, and each warning. They may explain an error.
 	Remark func(line string)
@@ -69,6 +75,14 @@ func Open(ctx context.Context, course *runner.Course, o Options) (_ *Term, err e
 	if err != nil {
 		return nil, err
 	}
+	sheets, err := marksheet.Open(o.Marks)
+	if err != nil {
+		return nil, fmt.Errorf("-marks: %w", err)
+	}
+	shelf := newShelf(course)
+	for _, r := range rosters {
+		r.sheets, r.shelf, r.named = sheets, shelf, o.Folders
+	}
 	for _, row := range course.Settings.Apply(course.Labs, nil) {
 		if course.Settings.Share(row.Dir) > 0 {
 			isOther := func(s *grading.Stored) bool { return s.Lab.Dir != row.Dir }
@@ -85,7 +99,8 @@ func Open(ctx context.Context, course *runner.Course, o Options) (_ *Term, err e
 			settings.File, format.Grader())
 	}
 	slices.SortFunc(t.Reports, func(a, b *Report) int { return slices.Index(dirs, a.Dir) - slices.Index(dirs, b.Dir) })
-	return t, nil
+	t.Students = Students(t.Labs)
+	return t, t.readMarked(course, sheets, counted, o.Remark)
 }
 
 // Close unlocks the reports.

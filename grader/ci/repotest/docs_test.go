@@ -54,7 +54,7 @@ func TestTheReadmeIsShort(t *testing.T) {
 func TestTheManualIsShort(t *testing.T) {
 	ci.Editorial(t)
 	enterRepository(t)
-	require.LessOrEqual(t, countWords(t, pagesIn(t, "grader/docs")...), 16_650, "words in grader/docs/*.md")
+	require.LessOrEqual(t, countWords(t, pagesIn(t, "grader/docs")...), 17_400, "words in grader/docs/*.md")
 }
 
 // A new maintainer can read the overview before making a first change.

@@ -54,8 +54,10 @@ func (r *Repository) forPreview() intake.Source {
 		src.Warnings = nil
 		src.Notes = slices.Clone(r.entry.Source.Notes)
 		for _, c := range r.Candidates {
-			penalty := fmt.Sprint("late penalty ", c.Penalty)
-			if c.Charge().IsClosed() {
+			penalty := fmt.Sprint("late penalty ", c.Penalty, c.Charge().AndFreeDays())
+			if c.Charge().IsClosed() && c.At.Before(r.ClosesAt) && r.entry.class.Lab.Late.TakesAll {
+				penalty = "with work that the free days don't cover"
+			} else if c.Charge().IsClosed() {
 				penalty = "with work from after the closing time"
 			}
 			src.Notes = append(src.Notes, fmt.Sprintf("candidate %s, %s", c.Commit, penalty))

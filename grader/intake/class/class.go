@@ -3,6 +3,8 @@
 //
 //	c := class.New(inputs, sources, decisions) // matches the submissions to the roster
 //	err := c.ApplyLists()                      // the deadlines, and the times and commits that the staff have listed
+//	c.GrantFreeDays(balances)                  // only if the course has free days
+//	err = c.ReadMarks(files)                   // the points for marked parts
 //	c.Read(ctx, access, previous)              // the files, and for a repository the evidence
 //
 // Only Read opens the submissions, so the other steps can report their errors without a sandbox. The package reads no
@@ -58,12 +60,17 @@ type Class struct {
 	access         Access
 	previous       Previous
 	missingFetches []string // warnings
+	hasFreeDays    bool
+	unusedMarks    []string // describes the rows and sheets that have no effect
 }
 
 // An Absent is a student on the roster whose submission is missing or unclear.
 type Absent struct {
 	Team     people.Team // it has exactly one row
 	Deadline deadline.Deadline
+	HasMark  bool // a sheet has a mark that suggests a submission
+
+	balances []marks.Balance // the student's only one; nil if the course has no free days
 }
 
 // Access says how the submissions can be read.
@@ -195,10 +202,11 @@ func (c *Class) inspect(src intake.Source) intake.Source { return c.access.Cours
 func (c *Class) Facts() map[string]Facts {
 	all := make(map[string]Facts)
 	for _, e := range c.Entries {
-		all[e.Source.ID] = e.Facts
+		facts := e.Facts
 		if e.Repository != nil {
-			all[e.Source.ID] = e.Repository.facts()
+			facts = e.Repository.facts()
 		}
+		all[e.Source.ID] = e.withMarkedFiles(facts)
 	}
 	return all
 }

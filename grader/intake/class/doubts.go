@@ -65,7 +65,8 @@ func (e *Entry) addDoubt(d doubt.Doubt) { e.Facts.Doubts = append(e.Facts.Doubts
 func (e *Entry) timeDoubt(src intake.Source) doubt.Doubt {
 	c, facts, deadline := e.class, e.Facts, e.Facts.Deadline
 	ifAt := func(kind doubt.Kind, at time.Time) doubt.Doubt {
-		return doubt.Doubt{Kind: kind, Penalty: c.Lab.Late.Charge(marks.Timing{At: at, Deadline: src.Deadline}).Cost}
+		charge := c.Lab.Late.Charge(src.Timing().With(at, src.Deadline))
+		return doubt.Doubt{Kind: kind, Penalty: charge.Cost, Free: charge.Free}
 	}
 	isInMoodle := slices.ContainsFunc(src.People, func(p people.Person) bool { return p.Moodle+p.MoodleFolder+p.MoodleGroup != "" })
 	isLateInMoodle := slices.ContainsFunc(e.Team.Rows, people.Row.IsLate)
@@ -75,8 +76,8 @@ func (e *Entry) timeDoubt(src intake.Source) doubt.Doubt {
 	case facts.RejectedTime != "", deadline.Unconfirmed: // these have their own questions
 	case deadline.Open != "" && !src.IsRepository():
 		general, _ := c.Dates.General() // reading the deadlines has checked it
-		penalty := c.Lab.Late.Charge(marks.Timing{At: calendar.Or(src.At, latest), Deadline: general}).Cost
-		return doubt.Doubt{Kind: doubt.UnreadExtension, Detail: deadline.Open, Penalty: penalty}
+		charge := c.Lab.Late.Charge(src.Timing().With(calendar.Or(src.At, latest), general))
+		return doubt.Doubt{Kind: doubt.UnreadExtension, Detail: deadline.Open, Penalty: charge.Cost, Free: charge.Free}
 	case src.Marked && src.Deadline.IsZero():
 		return doubt.Doubt{Kind: doubt.LateOnCanvas, Detail: "also set the deadline with -deadline", Penalty: marks.Unlimited}
 	case src.Deadline.IsZero():
@@ -125,7 +126,7 @@ func (e *Entry) timeByDelay(src intake.Source) time.Time {
 	}
 	differs := func(at time.Time) bool {
 		chargeAt := func(at time.Time) marks.Charge {
-			return c.Lab.Late.Charge(marks.Timing{At: at, Deadline: src.Deadline})
+			return c.Lab.Late.Charge(src.Timing().With(at, src.Deadline))
 		}
 		return chargeAt(at).Compare(chargeAt(src.At)) != 0
 	}

@@ -26,6 +26,9 @@ type Entry struct {
 	Repository *Repository      // nil unless the files come from a commit
 	Corrected  *marks.Corrected // nil unless a corrected copy is graded; see [Entry.Correct]
 
+	marks    []marks.Mark    // one for each of the lab's marked parts
+	balances []marks.Balance // one for each author; nil if the course has no free days
+
 	class *Class
 	was   Facts // what the last grading stored
 
@@ -135,7 +138,7 @@ func (e *Entry) Correct(version int, copied intake.Source, by *marks.Corrected) 
 	}
 }
 
-// Describe adds the roster's names, the files uploaded to Canvas, the correction and the replay commands to a result.
+// Describe adds the roster's names, the files uploaded to Canvas, the marks, the correction and the replay commands to a result.
 func (e *Entry) Describe(g *marks.Grade) {
 	g.Roster = e.Members
 	if e.found.Canvas != "" {
@@ -144,5 +147,6 @@ func (e *Entry) Describe(g *marks.Grade) {
 	if e.Corrected != nil && g.Commit == "" { // other commits are graded as they are
 		g.Corrected = new(*e.Corrected)
 	}
+	g.SetMarks(e.marks)
 	g.AddCommands()
 }

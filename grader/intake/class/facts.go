@@ -46,6 +46,9 @@ type Facts struct {
 	// Doubts lists the reasons why the points may be wrong. Each holds the grade if it could change the points.
 	Doubts []doubt.Doubt `json:"doubts,omitempty"`
 
+	// Marked holds the last clear mark for each marked part, by the part's name.
+	Marked map[string]Marked `json:"marked,omitempty"`
+
 	// Misplaced lists the files of UnreadWork that are in the wrong folder.
 	Misplaced []string `json:"misplaced,omitempty"`
 

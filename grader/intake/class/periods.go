@@ -9,7 +9,8 @@ import (
 )
 
 // periods returns the student's periods: the time before the deadline, each late day until the penalty reaches its
-// limit, the remaining time until submissions close, and the time after that.
+// limit, the remaining time until submissions close, and the time after that. They don't depend on the student's free
+// days, so a report shows every commit that could count with more of them.
 func (r *Repository) periods(now time.Time) []commits.Period {
 	deadline := r.entry.Source.Deadline
 	if deadline.IsZero() {
@@ -20,10 +21,14 @@ func (r *Repository) periods(now time.Time) []commits.Period {
 	if r.entry.class.Dates.BeforeDeadline {
 		closing = all[0].End
 	}
+	lab, points := r.entry.class.Lab, 0
+	for _, part := range lab.AllParts() {
+		points += part.Points()
+	}
 	for last := all[0].End; last.Before(closing); last = all[len(all)-1].End {
 		day := calendar.LateDays(last.Add(time.Nanosecond), deadline)
 		end := calendar.EndOfLateDay(deadline, day)
-		if end.After(closing) || last.After(now) || !r.entry.class.Lab.Late.HasRule() || day > 1 && r.isPenaltyAtLimit(day-1) {
+		if end.After(closing) || last.After(now) || !lab.Late.HasRule() || lab.Late.IsAtLimit(day-1, points) {
 			end = closing
 		}
 		all = append(all, commits.Period{Day: day, End: end})
@@ -34,20 +39,8 @@ func (r *Repository) periods(now time.Time) []commits.Period {
 	return all
 }
 
-// isPenaltyAtLimit reports whether being more than this many days late costs nothing extra.
-func (r *Repository) isPenaltyAtLimit(days int) bool {
-	lab := r.entry.class.Lab
-	if lab.Late.Most > 0 && days*lab.Late.PerDay >= lab.Late.Most {
-		return true
-	}
-	points := 0
-	for _, part := range lab.Parts {
-		points += part.Points()
-	}
-	return r.penaltyAt(calendar.EndOfLateDay(r.entry.Source.Deadline, days)) >= points
-}
-
-// penaltyAt returns the late penalty for work that was submitted at a time.
-func (r *Repository) penaltyAt(at time.Time) int {
-	return r.entry.class.Lab.Late.Charge(marks.Timing{At: at, Deadline: r.entry.Source.Deadline}).Cost
+// chargeAt returns the charge for work that was submitted at a time.
+func (r *Repository) chargeAt(at time.Time) marks.Charge {
+	src := r.entry.Source
+	return r.entry.class.Lab.Late.Charge(src.Timing().With(at, src.Deadline))
 }

@@ -43,7 +43,7 @@ type line struct {
 // supplied matches.
 func (c *Class) Preview(inherited []string) *Preview {
 	p := &Preview{
-		Unused:    slices.Concat(c.Roster.Unused, c.Remarks.Unused),
+		Unused:    slices.Concat(c.Roster.Unused, c.Remarks.Unused, c.unusedMarks),
 		Unfit:     c.Matching.Unfit(c.Roster.Headings),
 		class:     c,
 		uncertain: c.Remarks.Uncertain,
@@ -183,9 +183,13 @@ func (p *Preview) aboutMoodle() (warnings []warning.Warning) {
 // Write prints a line for each student, then the summary.
 func (p *Preview) Write(w io.Writer) error {
 	table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
-	fmt.Fprintf(table, "student\tidentifiers\tsubmission\tsubmitted\tdeadline\tlate\n")
+	headings := []string{"student", "identifiers", "submission", "submitted", "deadline", "late"}
+	if p.class.hasFreeDays {
+		headings = append(headings, "free days")
+	}
+	fmt.Fprintln(table, strings.Join(headings, "\t"))
 	row := func(student string, person people.Person, rest ...string) {
-		cells := append([]string{student, person.IDs()}, rest...)
+		cells := append([]string{student, person.IDs()}, rest...)[:len(headings)]
 		for i, cell := range cells {
 			cells[i] = format.Plain(cell)
 		}
@@ -204,7 +208,7 @@ func (p *Preview) Write(w io.Writer) error {
 		} else if place.Unclear != "" {
 			where = "uncertain"
 		}
-		row(name, place.Person, where, "", describeDeadline(absent[0].Deadline), "")
+		row(name, place.Person, where, "", describeDeadline(absent[0].Deadline), "", describeFreeDays(0, absent[0].balances))
 		absent = absent[1:]
 	}
 	for _, l := range p.others() {
@@ -245,7 +249,8 @@ func (p *Preview) cells(l line) []string {
 	if !l.At.IsZero() {
 		submitted = format.Time(l.At.In(p.class.zone()))
 	}
-	return []string{l.Where(), submitted, describeDeadline(l.entry.Facts.Deadline), p.howLate(l.Source)}
+	freeDays := describeFreeDays(p.class.Lab.Late.Charge(l.Timing()).Free, l.entry.balances)
+	return []string{l.Where(), submitted, describeDeadline(l.entry.Facts.Deadline), p.howLate(l.Source), freeDays}
 }
 
 // describeDeadline returns a deadline, and where it comes from.
@@ -277,6 +282,8 @@ func (p *Preview) howLate(src intake.Source) string {
 	l := p.class.Lab.Late.Lateness(src.Timing())
 	timed := l != nil && l.HandedIn != "" && l.Deadline != ""
 	switch {
+	case timed && l.IsUncovered:
+		return format.Length(src.At.Sub(src.Deadline)) + " late, beyond the free days"
 	case timed && l.Closed:
 		return format.Length(src.At.Sub(src.Deadline)) + " late, after the closing time"
 	case timed && l.Late:

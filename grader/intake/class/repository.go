@@ -46,8 +46,8 @@ func (e *Entry) findCandidates(classFetches []commits.Span) {
 	if (r.Rule == commits.Best || r.Rule == commits.Better) && c.IsRegrade && (last == nil || last.Choice == nil) {
 		r.Rule = commits.Newest // the report doesn't show which other commits there were
 	}
-	if until := c.Lab.Late.Until; until > 0 && !e.Source.Deadline.IsZero() {
-		r.ClosesAt = calendar.Closing(e.Source.Deadline, until)
+	if c.Lab.Late.Closes() {
+		r.ClosesAt = c.Lab.Late.Closing(e.Source.Deadline)
 	}
 	inspected := e.inspected()
 	facts, ok := r.gatherFacts(inspected, classFetches)
@@ -251,7 +251,8 @@ func (r *Repository) addCandidate(version, inspected intake.Source, option commi
 		option.Commit = inspected.History.Commit
 		r.digests[option.Commit.ID] = inspected.Digest
 	}
-	if !r.entry.class.Lab.Late.Charge(inspected.Timing()).IsClosed() {
+	charge := r.entry.class.Lab.Late.Charge(inspected.Timing())
+	if !charge.IsClosed() {
 		r.unreadWork = cmp.Or(inspected.UnreadWork, r.unreadWork)
 	}
 	if r.hasCandidate(inspected.Digest) {
@@ -261,7 +262,8 @@ func (r *Repository) addCandidate(version, inspected intake.Source, option commi
 		Commit:  option.Commit,
 		Files:   inspected.Digest,
 		Version: r.versionAt(option.Commit.ID),
-		Penalty: r.entry.class.Lab.Late.Charge(inspected.Timing()).Cost,
+		Penalty: charge.Cost,
+		Free:    charge.Free,
 		At:      inspected.At,
 		SeenAt:  option.SeenAt,
 	})
@@ -283,7 +285,7 @@ func hasFiles(c *marks.Choice, files string) bool {
 // addDoubt adds a doubt with the files and the penalty of each commit that it mentions.
 func (r *Repository) addDoubt(d commits.Doubt) {
 	if d.Kind == commits.Unfetched {
-		d.MinPenalty = r.penaltyAt(d.Date)
+		d.MinPenalty = r.chargeAt(d.Date).Cost
 	}
 	d.Instead = slices.Clone(d.Instead)
 	for i, option := range d.Instead {
@@ -294,10 +296,11 @@ func (r *Repository) addDoubt(d commits.Doubt) {
 		}
 		option.At = version.At
 		option.Files = r.digestAt(option.Commit.ID)
-		option.Penalty = r.entry.class.Lab.Late.Charge(version.Timing()).Cost
+		charge := r.entry.class.Lab.Late.Charge(version.Timing())
 		if r.isIgnored(d.Instead[i]) {
-			option.Penalty = marks.Unlimited
+			charge = marks.Charge{Cost: marks.Unlimited}
 		}
+		option.Penalty, option.Free = charge.Cost, charge.Free
 		d.Instead[i] = option
 		if d.Files != "" {
 			d.MinPenalty = option.Penalty

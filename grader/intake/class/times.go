@@ -110,7 +110,7 @@ func (r *Repository) checkListedTime() {
 	}
 	src := e.Source
 	src.At = time.Time{}
-	if writtenAt := e.class.inspect(src).Earliest; r.penaltyAt(writtenAt) > r.Candidates[0].Penalty {
+	if writtenAt := e.class.inspect(src).Earliest; r.chargeAt(writtenAt).Compare(r.Candidates[0].Charge()) < 0 {
 		e.Facts.StaleList = true
 	}
 }

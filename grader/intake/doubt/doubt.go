@@ -4,7 +4,7 @@
 //
 //	facts.Doubts = append(facts.Doubts, doubt.Doubt{Kind: doubt.LateOnCanvas, Penalty: 10})
 //
-// A doubt holds the grade for as long as it could change the points, until the staff correct the input or accept the
+// A doubt holds the grade for as long as it could change the points or the free days, until the staff correct the input or accept the
 // points. The terminal and the class page ask once about each [Kind], in the words of its [Meaning]. Anything that can't
 // change a grade belongs in package warning instead.
 package doubt
@@ -16,15 +16,17 @@ type Doubt struct {
 	Kind   Kind   `json:"kind"`
 	Detail string `json:"detail,omitempty"` // what was seen, if the kind doesn't say it all
 
-	// Penalty is the late penalty if the doubt is justified. It is set only for the effect [OtherPenalty].
+	// Penalty is the late penalty if the doubt is justified, and Free the number of free days that the work then uses. They
+	// are set only for the effect [OtherPenalty].
 	Penalty int `json:"penalty,omitempty"`
+	Free    int `json:"free_used,omitempty"`
 
 	// About names the files of [LooseFiles], the commit of [RosterCommit], or the test of [OldOverride].
 	About []string `json:"about,omitempty"`
 }
 
 // Charge returns the late charge if the doubt is justified.
-func (d Doubt) Charge() marks.Charge { return marks.Charge{Cost: d.Penalty} }
+func (d Doubt) Charge() marks.Charge { return marks.Charge{Cost: d.Penalty, Free: d.Free} }
 
 // A Kind is the cause of a doubt. Reports store the values, and the staff pass them to the override command.
 type Kind string

@@ -21,6 +21,7 @@ const (
 	SeveralAttempts  Kind = "several-attempts"
 	SharedRepository Kind = "shared-repository"
 	OldOverride      Kind = "old-override"
+	OldMark          Kind = "old-mark"
 )
 
 const (
@@ -135,6 +136,11 @@ var Meanings = map[Kind]Meaning{
 		Advice: "If a URL is wrong, correct it. A pair needs only one line, such as \"ada URL\", and that line's name in " +
 			"both students' hand_in cells in the roster, so delete the other line and move its clone out of the folder. " +
 			"Then run grader fetch",
+	},
+	OldMark: {
+		Effect: OtherWork,
+		Reason: "a mark was given for files that the student has changed since",
+		Advice: "Mark the new files, change the mark or its comment in your sheet",
 	},
 	OldOverride: {
 		Effect: OtherWork,

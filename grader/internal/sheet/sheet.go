@@ -57,6 +57,9 @@ type Line struct {
 	Flaw   Flaw // "" for an ordinary row of the table
 
 	IsSplit bool // some cells come from [SplitCell], so they may not line up with the headings
+
+	IsHeadings bool // it starts another part of a list that was joined from several files
+	IsTooLong  bool // it has more cells than the headings, counting empty ones
 }
 
 // Cell returns a cell, or "" if the line doesn't have that column.

@@ -63,7 +63,7 @@ func (c *Course) Schedule(labs ...marks.Lab) []Assignment {
 
 // assignments groups the parts that earn points by deadline. l may be nil.
 func (l *Lab) assignments(lab marks.Lab) (all []Assignment) {
-	for _, part := range lab.Parts {
+	for _, part := range lab.AllParts() {
 		if part.Points() == 0 {
 			continue
 		}

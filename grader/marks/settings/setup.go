@@ -31,6 +31,9 @@ func SetupOf(lab *marks.Lab, table []marks.Lab, stated *Course) (s Setup) {
 				scoring = append(scoring, part.Name, part.Points, part.Bonus != nil && *part.Bonus)
 			}
 		}
+		for _, part := range lab.Marked {
+			scoring = append(scoring, part.Name, part.Worth, part.Bonus)
+		}
 		for _, test := range own.Tests {
 			if isGraded(course.PartOf(lab.Dir, test.Name)) {
 				scoring = append(scoring, test.Name, test.Weight)

@@ -42,6 +42,7 @@ type Lab struct {
 
 // Found holds the differences between two commits.
 type Found struct {
+	Course    []string // a line for each difference in the settings that belong to no lab
 	Labs      []Lab    // the labs in use, including labs without differences
 	Framework []string // packages of the simulated network and of the scoring whose code differs
 }
@@ -70,7 +71,7 @@ func Compare(before, now Commit, used *settings.Course) (*Found, error) {
 		dirs = append(dirs, slices.Collect(maps.Keys(s.labs))...)
 	}
 	slices.Sort(dirs)
-	found := new(Found)
+	found := &Found{Course: compareCourses(sides[0].Settings, sides[1].Settings)}
 	for _, dir := range slices.Compact(dirs) {
 		lab, err := compareLab(dir, sides[0], sides[1])
 		if err != nil {
@@ -130,7 +131,7 @@ func compareLab(dir string, before, now *side) (Lab, error) {
 	if err != nil {
 		return l, err
 	}
-	l.compareSettings(before.Settings.Lab(dir), now.Settings.Lab(dir), lab.Parts)
+	l.compareSettings(before.Settings.Lab(dir), now.Settings.Lab(dir), lab.AllParts())
 	l.comparePolicies(before, now)
 	l.compareParts(old, lab)
 	l.comparePublic(publicIn(old, oldSuite), publicIn(lab, suite))
@@ -183,6 +184,28 @@ func (l *Lab) compareSettings(before, now *settings.Lab, parts []marks.Part) {
 	if *cmp.Or(before.Late, new(settings.Late)) != *cmp.Or(now.Late, new(settings.Late)) {
 		l.add("the late policy has changed")
 	}
+	if before.FreeLimit != now.FreeLimit {
+		l.add("free days at each deadline: %d, before %d", now.FreeLimit, before.FreeLimit)
+	}
+}
+
+// compareCourses describes the changes of the free days and of the marked work outside the labs. Each course may be nil.
+func compareCourses(before, now *settings.Course) (lines []string) {
+	if was, is := before.Budget(), now.Budget(); was != is {
+		lines = append(lines, fmt.Sprintf("free_days: %d, before %d", is, was))
+	}
+	describe := func(c *settings.Course) map[string]string {
+		all := make(map[string]string)
+		for _, work := range c.MarkedWork() {
+			all[work.Name] = fmt.Sprintf("%s with weight %g", format.Counted(work.Points, "point"), work.Weight)
+		}
+		return all
+	}
+	was, is := describe(before), describe(now)
+	for _, name := range differing(was, is) {
+		lines = append(lines, fmt.Sprintf("marked work %s: %s, before %s", name, cmp.Or(is[name], "removed"), cmp.Or(was[name], "none")))
+	}
+	return lines
 }
 
 // comparePolicies records the changed grading rules. An edit of labs.go doesn't count if course.yaml overrides it.
@@ -212,7 +235,7 @@ func (s *side) valueOf(p settings.Policy, lab string) string {
 func (l *Lab) compareParts(before, now *marks.Lab) {
 	describe := func(lab *marks.Lab) map[string]string {
 		parts := make(map[string]string)
-		for _, p := range lab.Parts {
+		for _, p := range lab.AllParts() {
 			kind := "point"
 			if p.Bonus {
 				kind = "bonus point"

@@ -40,6 +40,8 @@ const (
 	causeMatching Cause = "matching"
 	causeSettings Cause = "settings"
 	causeDecision Cause = "a decision"
+	causeMarks    Cause = "marks"
+	causeFreeDays Cause = "free days"
 )
 
 // Compare sets the basis of each student, and adds the changes since an earlier record, which may be nil. today holds
@@ -131,14 +133,16 @@ func causesOf(earlier *Record, was *Basis, present *Record, is *Basis) (causes [
 	}
 	otherScoring := was.Scoring != is.Scoring && is.Submission != ""
 	otherCommit := otherFiles(*was, *is) && (earlier.BeforeDeadline || present.BeforeDeadline || is.ByDeadline) &&
-		(was.Listed != is.Listed || was.LateRule != is.LateRule)
+		!was.HasTimingOf(*is)
 	otherCost := was.LateCost != is.LateCost || otherCommit
 	add(causeFiles, otherFiles(*was, *is) && !otherCommit)
 	add(causeResults, was.Results != is.Results && !otherFiles(*was, *is) && is.Submission != "")
 	add(causeLateness, otherCost)
 	add(causeMatching, is.Submission == "" && was.Withheld != is.Withheld)
 	add(causeSettings, otherScoring || otherCost && was.LateRule != is.LateRule)
+	add(causeFreeDays, otherCost && was.FreeDays != is.FreeDays)
 	add(causeDecision, was.Decisions != is.Decisions)
+	add(causeMarks, was.Marks != is.Marks && !otherScoring)
 	return causes
 }
 

@@ -44,6 +44,9 @@ func (r *Record) Cohort(dates deadline.Dates) Cohort {
 	return c
 }
 
+// CohortDue returns a cohort of which only the deadline is known.
+func CohortDue(deadline time.Time) Cohort { return Cohort{deadline: deadline} }
+
 // CohortIn is like [Record.Cohort], but reads the record. Without a readable one, the cohort has no students.
 func CohortIn(out string, dates deadline.Dates) Cohort {
 	r, _ := Read(out)

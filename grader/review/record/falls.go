@@ -22,7 +22,8 @@ type Final struct {
 	Scoring string         `json:"scoring,omitempty"` // see [Basis.Scoring]
 	Setup   settings.Setup `json:"setup,omitzero"`
 
-	Deadline time.Time `json:"deadline,omitzero"` // the student's own; zero if there was none
+	Deadline time.Time `json:"deadline,omitzero"`   // the student's own; zero if there was none
+	FreeDays int       `json:"free_days,omitempty"` // see [marks.Timing]
 
 	// Missed holds the [shareOf] each test that didn't earn all its points. It is nil if the results are no longer known.
 	Missed map[string]int `json:"missed,omitzero"`
@@ -33,6 +34,7 @@ type Fall struct {
 	Tests []string // the tests that lost points; nil if none did, or if they aren't known
 
 	HasEarlierDeadline bool // the grade is lower because the student's deadline has become earlier
+	HasFewerFreeDays   bool // the grade is lower because the submission can use fewer free days
 }
 
 // finalOf returns the description of one of the [Record.Results]. was is the final grade that it replaces, or nil. An
@@ -49,6 +51,7 @@ func (r *Record) finalOf(g *marks.Grade, was *Final) *Final {
 		Missed:  make(map[string]int),
 
 		Deadline: s.Deadline.At,
+		FreeDays: g.Timing().FreeDays,
 	}
 	hasSameFiles := was != nil && was.resultOfFiles(g, f.Files) == g
 	g.EachTest(func(t marks.TestScore) {
@@ -108,6 +111,10 @@ func (r *Record) TrackFalls(earlier *Record, lab *marks.Lab, today []*marks.Grad
 				s.Fall = cmp.Or(s.Fall, new(Fall))
 				s.Fall.HasEarlierDeadline = true
 			}
+			if r.fellWithFreeDays(s.Final, lab, today[i]) {
+				s.Fall = cmp.Or(s.Fall, new(Fall))
+				s.Fall.HasFewerFreeDays = true
+			}
 		}
 	}
 }
@@ -117,10 +124,27 @@ func (r *Record) TrackFalls(earlier *Record, lab *marks.Lab, today []*marks.Grad
 func (r *Record) fellWithDeadline(was *Final, lab *marks.Lab, g *marks.Grade) bool {
 	now := r.Submissions[Key(g)]
 	isEarlier := !now.Deadline.At.IsZero() && was.Deadline.Sub(now.Deadline.At) >= time.Minute
-	if !isEarlier || !was.isAbove(g) || now.Setup.IsZero() || g.Lateness == nil {
+	return isEarlier && r.fellWithTiming(was, g, lab.Late.Charge(g.Timing().With(g.Timing().At, was.Deadline)))
+}
+
+// fellWithFreeDays is like fellWithDeadline for a submission that has lost free days. Even a favour can cause that: an
+// earlier deadline that moves may let a pair use more days, so that one partner has fewer afterwards.
+func (r *Record) fellWithFreeDays(was *Final, lab *marks.Lab, g *marks.Grade) bool {
+	before := g.Timing()
+	hasFewer := before.FreeDays < was.FreeDays
+	before.FreeDays = was.FreeDays
+	lab = new(*lab)
+	lab.Late.FreeLimit = was.FreeDays // the limit may be what has changed
+	return hasFewer && r.fellWithTiming(was, g, lab.Late.Charge(before))
+}
+
+// fellWithTiming reports whether a result is below a final grade because it no longer has the charge before, or because
+// that selected another commit.
+func (r *Record) fellWithTiming(was *Final, g *marks.Grade, before marks.Charge) bool {
+	now := r.Submissions[Key(g)]
+	if !was.isAbove(g) || now.Setup.IsZero() || g.Lateness == nil {
 		return false
 	}
-	before := lab.Late.Charge(marks.Timing{At: g.Timing().At, Deadline: was.Deadline})
 	return before.Compare(g.Charge()) > 0 || now.ByDeadline && contentsOf(now) != was.Files
 }
 

@@ -52,6 +52,11 @@ func resultFor(g *marks.Grade, student string, p people.Person) *marks.Grade {
 func nothing(lab *marks.Lab, unclear string) *marks.Grade {
 	rejection := &marks.Rejection{Cause: marks.CauseIngest, Kind: marks.NoSubmission, Text: people.NothingSubmitted}
 	g := marks.Score(lab, marks.Submitted{}, marks.Plan{}, nil, nil, rejection)
+	var zeros []marks.Mark
+	for _, part := range lab.Marked {
+		zeros = append(zeros, part.Mark())
+	}
+	g.SetMarks(zeros)
 	if unclear != "" {
 		g.BreakAll(unclear)
 	}

@@ -19,6 +19,9 @@ type Unsettled struct {
 	// Departed holds a digest of each name in that file that belongs to a student who has left the class.
 	Departed []string `json:"departed,omitempty"`
 
+	// MarkedAbsent lists the students without a submission for whom a sheet has a mark.
+	MarkedAbsent []people.Person `json:"marked_absent,omitempty"`
+
 	// SuggestedRoster is the name, in the report's folder, of the roster's copy with suggested matches, or "".
 	SuggestedRoster string `json:"suggested_roster,omitempty"`
 
@@ -81,6 +84,7 @@ func (d *Unsettled) forget(student people.Person, submission string) {
 			}
 		}
 	}
+	d.MarkedAbsent = slices.DeleteFunc(slices.Clone(d.MarkedAbsent), student.Is)
 	for key, madeFor := range d.Decisions {
 		d.Decisions[key] = slices.DeleteFunc(slices.Clone(madeFor), student.Is)
 	}

@@ -132,6 +132,6 @@ func (r *Record) TrackWork(earlier *Record, lab *marks.Lab, today []*marks.Grade
 func (r *Record) isChosenByStaff(was *Student, now Basis, g *marks.Grade) bool {
 	isRematched := was.Work.Submission != now.Submission && r.hasSubmission(Basis{Submission: was.Work.Submission})
 	isSelected := now.ByDeadline || g.Choice != nil && g.Choice.Rule == commits.Forced
-	hasNewSettings := was.Basis.LateRule != now.LateRule || was.Basis.Listed != now.Listed
+	hasNewSettings := !was.Basis.HasTimingOf(now)
 	return now.ByCommitFlag || isRematched || isSelected && hasNewSettings && otherFiles(was.Basis, now)
 }

@@ -204,13 +204,13 @@ func (f *eraser) addDatabases(reports []*storedReport) {
 	}
 }
 
-// addLists adds an erasure for each roster or extension list that contains the student.
+// addLists adds an erasure for each roster, extension list or sheet of marks that contains the student.
 func (f *eraser) addLists(reports []*storedReport) {
 	for _, r := range reports {
 		if r.state == nil {
 			continue
 		}
-		for _, path := range append([]string{r.state.Roster, r.state.Extensions}, grading.ListCopies(r.dir)...) {
+		for _, path := range slices.Concat([]string{r.state.Roster, r.state.Extensions}, r.state.Marks, grading.ListCopies(r.dir)) {
 			find := func() []people.Row {
 				list, err := people.Read(path)
 				if err != nil {

@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"distlabs/grader/internal/disk"
-	"distlabs/grader/marks"
 )
 
 // Added holds the columns that the staff have added to a file of [Write], such as the points for an oral exam.
@@ -37,9 +36,9 @@ func identityIn(head, row []string) identity {
 // key returns a cell without the leading zeros, which spreadsheets remove.
 func (who identity) key(heading string) string { return strings.TrimLeft(who[heading], "'0") }
 
-// AddedColumns returns the columns in a file that [Write] didn't write. labs holds all labs of the course, since their
-// weights may have changed.
-func AddedColumns(file []byte, labs []marks.Lab) (a Added, err error) {
+// AddedColumns returns the columns in a file that [Write] didn't write. names holds all labs and marked work of the
+// course, since their weights may have changed.
+func AddedColumns(file []byte, names []string) (a Added, err error) {
 	r := csv.NewReader(bytes.NewReader(disk.DecodeAny(file)))
 	r.FieldsPerRecord = -1
 	table, err := r.ReadAll()
@@ -52,9 +51,9 @@ func AddedColumns(file []byte, labs []marks.Lab) (a Added, err error) {
 	}
 	head := table[0]
 	ours := append([]string{"student", "percent", "notes"}, identifiers...)
-	for _, lab := range labs {
-		if slices.Contains(head, lab.Dir+" max") {
-			ours = append(ours, lab.Dir, lab.Dir+" max")
+	for _, name := range names {
+		if slices.Contains(head, name+" max") {
+			ours = append(ours, name, name+" max")
 		}
 	}
 	var columns []int

@@ -5,8 +5,6 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
-
-	"distlabs/grader/marks"
 )
 
 func TestAddedCellsFollowTheirStudents(t *testing.T) {
@@ -16,7 +14,7 @@ func TestAddedCellsFollowTheirStudents(t *testing.T) {
 		"Ada Old,90,9,a,10,,,ada@example.org\r\n" +
 		"Cleo,70,7,d,10,,9\r\n" +
 		"Dan,70,7,,10\r\n"
-	added, err := AddedColumns([]byte(old), []marks.Lab{{Dir: "lab1"}})
+	added, err := AddedColumns([]byte(old), []string{"lab1"})
 	require.NoError(t, err)
 	var table [][]string
 	for _, line := range []string{"student,notes,sid,email", "Ada New,,,ada@example.org", "Ben Li,,008,", "Ben Li,,007,", "Cleo,,10,"} {

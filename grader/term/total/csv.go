@@ -17,10 +17,16 @@ var identifiers = []string{"name", "sid", "login", "email", "canvas_id"}
 
 // Write writes the rows as CSV. The cell of a value that is not known is empty. The columns with identifiers use the
 // same headings as a roster. The added columns come last.
-func Write(w io.Writer, labs []term.Lab, rows []*Row, added Added) error {
+func Write(w io.Writer, t *term.Term, rows []*Row, added Added) error {
 	head := []string{"student", "percent"}
-	for _, lab := range labs {
+	var maximums []int
+	for _, lab := range t.Labs {
 		head = append(head, lab.Dir, lab.Dir+" max")
+		maximums = append(maximums, lab.Max())
+	}
+	for _, work := range t.Marked {
+		head = append(head, work.Name, work.Name+" max")
+		maximums = append(maximums, work.Points)
 	}
 	table := [][]string{slices.Concat(head, []string{"notes"}, identifiers)}
 	for _, row := range rows {
@@ -28,12 +34,12 @@ func Write(w io.Writer, labs []term.Lab, rows []*Row, added Added) error {
 		if row.Grade != nil {
 			cells[1] = strconv.FormatFloat(*row.Grade, 'f', 2, 64)
 		}
-		for i, lab := range labs {
+		for i, most := range maximums {
 			points := ""
 			if row.Points[i] != nil {
 				points = strconv.FormatFloat(math.Round(*row.Points[i]*100)/100, 'f', -1, 64)
 			}
-			cells = append(cells, points, strconv.Itoa(lab.Max()))
+			cells = append(cells, points, strconv.Itoa(most))
 		}
 		p := row.Person
 		for _, text := range []string{row.Note(), p.Name, p.Number, p.Login, p.Email, p.Canvas} {

@@ -1,6 +1,6 @@
 // Package total calculates the course grade of each student from the reports of all labs.
 //
-// The grade is the weighted mean of the labs' percentages. A student who is missing in a report, or whose points there
+// The grade is the weighted mean of the percentages in the labs and in marked work, such as exams. A student who is missing in a report, or whose points there
 // are not final, gets no grade but a list of reasons. An excused lab does not count, and the weights of the other labs
 // are scaled.
 package total
@@ -25,7 +25,7 @@ type Options struct {
 // A Row holds the results of a student.
 type Row struct {
 	*term.Student
-	Points []*float64 // by lab; an element is nil if the points are not known or the student is excused
+	Points []*float64 // by lab, and then by marked work; an element is nil if the points are not known or the student is excused
 	Grade  *float64   // in percent; nil unless all points are known
 	Notes  []string   // why points are not known, or are 0
 	Apart  bool       // the student is not on the roster
@@ -36,12 +36,11 @@ type Row struct {
 
 // Rows returns a row for each student who is in any report, sorted by name. Students who are not on the roster
 // come last.
-func Rows(labs []term.Lab, o Options) []*Row {
+func Rows(t *term.Term, o Options) []*Row {
 	var rows []*Row
-	all := term.Students(labs)
-	for _, student := range all {
+	for _, student := range t.Students {
 		row := &Row{Student: student, Apart: o.HasRoster && !student.IsOnRoster}
-		row.calculate(labs, all, o)
+		row.calculate(t, o)
 		rows = append(rows, row)
 	}
 	slices.SortStableFunc(rows, func(a, b *Row) int {
@@ -74,30 +73,49 @@ func (s score) percent(limit float64) float64 {
 	return of(s.points)
 }
 
-// calculate sets the points, the grade and the notes. all holds the term's students.
-func (row *Row) calculate(labs []term.Lab, all []*term.Student, o Options) {
+// calculate sets the points, the grade and the notes.
+func (row *Row) calculate(t *term.Term, o Options) {
 	if row.Apart {
 		row.Notes = append(row.Notes, "not on the roster")
 	}
 	known := !row.Apart
 	sum, shares := 0.0, 0.0
-	for _, lab := range labs {
-		s := row.scoreIn(&lab, all, o)
+	add := func(s score, share float64) {
 		known = known && s.known
 		if !s.known || s.max == 0 {
 			row.Points = append(row.Points, nil)
-			continue
+			return
 		}
 		row.Points = append(row.Points, &s.points)
-		sum += lab.Share * s.percent(o.Limit)
-		shares += lab.Share
+		sum += share * s.percent(o.Limit)
+		shares += share
+	}
+	for _, lab := range t.Labs {
+		add(row.scoreIn(&lab, t.Students, o), lab.Share)
+	}
+	for _, work := range t.Marked {
+		add(row.markFor(&work), work.Share)
 	}
 	if known && shares > 0 {
 		row.Grade = new(sum / shares)
 	}
 }
 
-// scoreIn returns the points of a lab, and adds the notes about it.
+// markFor returns the points for marked work, and adds the note about it. A missing mark is never 0.
+func (row *Row) markFor(work *term.Marked) score {
+	switch m := work.Of(row.Student); {
+	case !m.IsGiven:
+		row.Notes = append(row.Notes, work.Name+": "+cmp.Or(m.Problem, "no mark was entered"))
+		return score{}
+	case m.IsExcused:
+		row.Notes = append(row.Notes, work.Name+": excused, so it does not count")
+		return score{known: true}
+	default:
+		return score{known: true, points: m.Points, max: work.Points}
+	}
+}
+
+// scoreIn returns the points of a lab, and adds the notes about it. all holds the term's students.
 func (row *Row) scoreIn(lab *term.Lab, all []*term.Student, o Options) score {
 	total := score{known: true}
 	for _, r := range lab.Reports {

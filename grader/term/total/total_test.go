@@ -21,7 +21,8 @@ func gradesOf(t *testing.T, o Options, first, second []review.Standing) (rows []
 		{Dir: "lab2", Share: 25, Reports: []*term.Report{{Dir: "two", Lab: lab, Students: second}}},
 	}
 	var text strings.Builder
-	require.NoError(t, Write(&text, labs, Rows(labs, o), Added{}))
+	counted := &term.Term{Labs: labs, Students: term.Students(labs)}
+	require.NoError(t, Write(&text, counted, Rows(counted, o), Added{}))
 	for line := range strings.Lines(text.String()) {
 		cells := strings.Split(line, ",")
 		rows = append(rows, strings.Join([]string{cells[0], cells[1], cells[2], cells[4]}, ","))

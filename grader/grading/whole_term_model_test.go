@@ -1,0 +1,208 @@
+package grading
+
+import (
+	"fmt"
+	"maps"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"time"
+)
+
+// This file draws a term, and works out its grades from the manual's rules. It uses none of the grader's code.
+
+// A modelTerm holds a term's rules and everything that its students did.
+type modelTerm struct {
+	isGit     bool
+	budget    int
+	perDay    int // in percent; 0 for "all"
+	until     int // in days; 0 for never
+	students  []string
+	deadlines []*modelDeadline
+	exam      map[string]int // out of 80
+}
+
+// A modelDeadline is worth 100 points.
+type modelDeadline struct {
+	lab   string
+	parts []string
+	tests map[string]int // the points of each
+	style int            // the points for marked work, or 0
+	limit int            // of free days
+	at    time.Time
+	teams []*modelTeam
+}
+
+// A modelTeam is a submission. A student who is in no team submits nothing.
+type modelTeam struct {
+	name      string
+	members   []string
+	versions  []modelVersion // the oldest first; an upload has only one
+	extension int            // in days
+	style     int
+}
+
+type modelVersion struct {
+	at    time.Time
+	fails []string
+}
+
+// A modelGrade is what a student gets at one deadline.
+type modelGrade struct{ points, used, left int }
+
+func drawTerm(random *rand.Rand, isGit bool) *modelTerm {
+	pick := func(values ...int) int { return values[random.IntN(len(values))] }
+	m := &modelTerm{
+		isGit:    isGit,
+		budget:   pick(1, 2, 3, 3, 5),
+		perDay:   pick(0, 5, 10, 30, 60),
+		until:    pick(0, 3, 4),
+		students: []string{"ada", "ben", "cleo", "dan", "eva"},
+		exam:     make(map[string]int),
+	}
+	limit := pick(1, 2, 2, 5)
+	due := func(month time.Month, day int) time.Time { return time.Date(2025, month, day, 17, 0, 0, 0, time.UTC) }
+	m.deadlines = []*modelDeadline{
+		{lab: "lab0-toy", parts: []string{"0A"}, tests: map[string]int{"TestCountsUp0A": 50, "TestCountsForTwo0A": 50}, at: due(10, 1), limit: limit},
+		{lab: "lab1-till", parts: []string{"1A", "1B", "style"}, tests: map[string]int{"TestSells1A": 70, "TestSign1B": 20}, style: 10, at: due(10, 20), limit: pick(limit, limit, 0, 3)},
+		{lab: "lab0-toy", parts: []string{"0B"}, tests: map[string]int{"TestGreets0B": 100}, at: due(11, 10), limit: limit},
+	}
+	for i, d := range m.deadlines {
+		waiting := slices.Clone(m.students)
+		random.Shuffle(len(waiting), func(a, b int) { waiting[a], waiting[b] = waiting[b], waiting[a] })
+		for len(waiting) > 0 {
+			size := min(pick(1, 1, 2), len(waiting))
+			team := &modelTeam{name: fmt.Sprintf("team%d-%d", i, len(d.teams)), members: waiting[:size], style: random.IntN(11)}
+			team.extension = pick(0, 0, 0, 0, 1, 2)
+			team.versions = d.drawVersions(random, isGit)
+			if waiting = waiting[size:]; len(d.teams) < 2 || random.IntN(6) > 0 {
+				d.teams = append(d.teams, team)
+			}
+		}
+	}
+	for _, s := range m.students {
+		m.exam[s] = random.IntN(81)
+	}
+	return m
+}
+
+// drawVersions returns an upload, or some commits of which the first is days early.
+func (d *modelDeadline) drawVersions(random *rand.Rand, isGit bool) (all []modelVersion) {
+	version := func(day int, failing float64) modelVersion {
+		v := modelVersion{at: d.at.AddDate(0, 0, day).Add(-5 * time.Hour)}
+		for _, test := range slices.Sorted(maps.Keys(d.tests)) {
+			if random.Float64() < failing {
+				v.fails = append(v.fails, test)
+			}
+		}
+		return v
+	}
+	if !isGit {
+		return []modelVersion{version([]int{0, 0, 1, 1, 2, 2, 3, 5}[random.IntN(8)], 0.2)}
+	}
+	all = append(all, version(-4, 0.7))
+	for day := range 6 {
+		if random.IntN(3) == 0 {
+			all = append(all, version(day, 0.3))
+		}
+	}
+	return all
+}
+
+// lateDays returns the days that have begun since a team's deadline.
+func (d *modelDeadline) lateDays(team *modelTeam, v modelVersion) (days int) {
+	for v.at.After(d.at.AddDate(0, 0, team.extension+days)) {
+		days++
+	}
+	return days
+}
+
+// isOnTime reports whether all of a student's work came before the deadline.
+func (d *modelDeadline) isOnTime(student string) bool {
+	return !slices.ContainsFunc(d.teams, func(team *modelTeam) bool {
+		return slices.Contains(team.members, student) && d.lateDays(team, team.versions[len(team.versions)-1]) > 0
+	})
+}
+
+// grades returns the grades at each deadline, by student.
+func (m *modelTerm) grades() (all []map[string]modelGrade) {
+	left := make(map[string]int)
+	for _, s := range m.students {
+		left[s] = m.budget
+	}
+	for _, d := range m.deadlines {
+		grades := make(map[string]modelGrade)
+		for _, s := range m.students {
+			grades[s] = modelGrade{left: left[s]}
+		}
+		for _, team := range d.teams {
+			allowed := d.limit
+			for _, s := range team.members {
+				allowed = min(allowed, left[s])
+			}
+			points, used := m.best(d, team, allowed)
+			for _, s := range team.members {
+				left[s] -= used
+				grades[s] = modelGrade{points, used, left[s]}
+			}
+		}
+		all = append(all, grades)
+	}
+	return all
+}
+
+// best returns the result of the version that counts: the best among the last ones of each day, or the earliest in a tie.
+func (m *modelTerm) best(d *modelDeadline, team *modelTeam, allowed int) (best, used int) {
+	best = -1
+	for i, v := range team.versions {
+		days := d.lateDays(team, v)
+		if i+1 < len(team.versions) && d.lateDays(team, team.versions[i+1]) == days {
+			continue
+		}
+		points := min(d.style, team.style)
+		for test, worth := range d.tests {
+			if !slices.Contains(v.fails, test) {
+				points += worth
+			}
+		}
+		free := min(days, allowed)
+		points = max(0, points-m.perDay*(days-free))
+		if m.until > 0 && days > m.until || m.perDay == 0 && days > free {
+			points, free = 0, 0
+		}
+		if points > best {
+			best, used = points, free
+		}
+	}
+	return best, used
+}
+
+// percent returns a student's course grade.
+func (m *modelTerm) percent(student string) float64 {
+	g := m.grades()
+	toy, till := float64(g[0][student].points+g[2][student].points)/2, float64(g[1][student].points)
+	return 0.5*toy + 0.3*till + 0.2*float64(m.exam[student])/80*100
+}
+
+// yaml returns the term's course.yaml.
+func (m *modelTerm) yaml() string {
+	rule := "per_day: all"
+	if m.perDay > 0 {
+		rule = fmt.Sprintf("per_day: %d%%", m.perDay)
+	}
+	if m.until > 0 {
+		rule += fmt.Sprintf(", until: %d days", m.until)
+	}
+	due := func(i int) string { return m.deadlines[i].at.Format("2006-01-02 15:04") }
+	return strings.Join([]string{
+		"zone: UTC",
+		"late: {" + rule + "}",
+		fmt.Sprint("free_days: ", m.budget),
+		fmt.Sprint("free_days_per_deadline: ", m.deadlines[0].limit),
+		"marked: {exam: {points: 80, weight: 20}}",
+		"labs:",
+		fmt.Sprintf("  lab0-toy: {weight: 50, parts: {0A: {points: 100, deadline: %s}, 0B: {points: 100, deadline: %s}}}", due(0), due(2)),
+		fmt.Sprintf("  lab1-till: {weight: 30, deadline: %s, free_days_per_deadline: %d, parts: {1A: 70, 1B: 20}, marked: {style: 10}}",
+			due(1), m.deadlines[1].limit),
+	}, "\n")
+}

@@ -1,0 +1,69 @@
+package class
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"distlabs/grader/intake/doubt"
+	"distlabs/grader/intake/marksheet"
+)
+
+// A Marked says which files a mark was given for. The sheet doesn't show that, so we take the files that counted when a
+// grading first read the mark.
+type Marked struct {
+	Mark  string `json:"mark"`  // a digest of the points and the comment
+	Files string `json:"files"` // see [Facts.Files]
+}
+
+// ReadMarks gives each submission a mark for each of the lab's marked parts. A mark that the files lack is pending.
+func (c *Class) ReadMarks(files []string) error {
+	sheets, err := marksheet.Open(files)
+	if err != nil {
+		return fmt.Errorf("-marks: %w", err)
+	}
+	for _, part := range c.Lab.Marked {
+		column, err := sheets.Column(part.Name, part.Worth, c.Teams())
+		if err != nil {
+			return fmt.Errorf("-marks: %w", err)
+		}
+		for i, e := range c.Entries {
+			e.marks = append(e.marks, column.Marks[i].For(part))
+		}
+		for i, m := range column.Marks[len(c.Entries):] {
+			c.Absent[i].HasMark = c.Absent[i].HasMark || m.ExpectsWork()
+		}
+		c.unusedMarks = append(c.unusedMarks, column.Unmatched...)
+		if files != nil && column.Files == nil {
+			c.unusedMarks = append(c.unusedMarks, fmt.Sprintf("%s for part %s, because no column has the heading %[2]q",
+				strings.Join(files, ", "), part.Name))
+		}
+	}
+	return nil
+}
+
+// withMarkedFiles adds the files that each mark was given for, and a doubt if other files count now.
+func (e *Entry) withMarkedFiles(facts Facts) Facts {
+	facts.Marked = maps.Clone(e.was.Marked) // a grading without the sheet must not forget them
+	var outdated []string
+	for _, m := range e.marks {
+		if m.IsPending || facts.Files == "" {
+			continue
+		}
+		now := Marked{Mark: fmt.Sprintf("%.8x", sha256.Sum256(fmt.Appendln(nil, m.Points, m.Comment))), Files: facts.Files}
+		switch was := facts.Marked[m.Name]; {
+		case was.Mark != now.Mark && facts.Marked == nil:
+			facts.Marked = map[string]Marked{m.Name: now}
+		case was.Mark != now.Mark:
+			facts.Marked[m.Name] = now
+		case was.Files != now.Files:
+			outdated = append(outdated, m.Name)
+		}
+	}
+	if outdated != nil {
+		facts.Doubts = append(slices.Clip(facts.Doubts), doubt.Doubt{Kind: doubt.OldMark, Detail: strings.Join(outdated, ", ")})
+	}
+	return facts
+}
