@@ -211,6 +211,7 @@ func (t *studentTable) rowOf(lab *marks.Lab, g *marks.Grade) *studentRow {
 		}
 		for _, test := range part.Tests {
 			switch {
+			case isCredited(test): // the student's page doesn't count it as passed either
 			case test.Counted() == marks.Pass:
 				passed++
 			case test.Counted() == marks.Fail && included && wasAttempted(g, part):

@@ -112,6 +112,7 @@ func TestPartialCreditForARace(t *testing.T) {
 		require.Contains(t, gradescopeOutput(g), race.Text)
 		require.Equal(t, "data race in 0A", findingsOf(g)[0].What)
 		require.Len(t, brokenRules([]*marks.Grade{g}), 1)
+		require.Equal(t, []string{string(marks.CauseRace)}, g.Causes())
 	}
 	require.Equal(t, []string{"Your code has a data race in part 0A."}, headlines(g))
 }

@@ -1,6 +1,7 @@
 package review_test
 
 import (
+	"cmp"
 	"encoding/json"
 	"slices"
 	"strings"
@@ -69,6 +70,21 @@ func TestEachHoldHasItsCause(t *testing.T) {
 			require.True(t, c.Outcome.Restated["ada"])
 			require.True(t, c.hasRowForAda())
 		})
+	}
+}
+
+// Accepting the points is the last resort, so its command never comes first.
+func TestTheClassPageShowsTheRepairFirst(t *testing.T) {
+	for _, hc := range holdCases {
+		c := secondGrading(t, canvasBook, hc.change)
+		for _, q := range c.Outcome.Brief(review.Feedback{}).Agenda().Questions {
+			commands := []string{q.Command}
+			for _, student := range q.Cases {
+				commands = append(commands, student.Commands...)
+			}
+			isDiscussed := hc.cause == "fallen" || hc.cause == "doubtful-history" // their advice weighs both answers
+			require.True(t, isDiscussed || !strings.Contains(cmp.Or(commands...), "-replace"), "%s: %q", hc.cause, commands)
+		}
 	}
 }
 

@@ -16,7 +16,7 @@ func TestTheFailureThatTheReportShowsKeepsItsDiagram(t *testing.T) {
 	db, err := store.Open(t.Context(), filepath.Join(t.TempDir(), "grader.db"), store.Work)
 	require.NoError(t, err)
 	defer db.Close()
-	w := &chunkWork{Runner: &Runner{Store: db}}
+	w := &chunkWork{Runner: &Runner{Store: db}, task: &Task{Labs: []marks.Lab{{}}}}
 	failure := marks.Failure{Cause: marks.CauseViolation, Rule: "Counts", Short: []string{"a short run"}}
 	failure.Trace = filepath.Join(t.TempDir(), "trace.html")
 	require.NoError(t, os.WriteFile(failure.Trace, []byte("a diagram"), 0o644))
