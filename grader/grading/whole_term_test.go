@@ -30,7 +30,7 @@ var wholeTerms = flag.Int("whole-terms", 6, "the number of random terms in TestW
 // The staff grade a term's deadlines in any order, while extensions, marks and deadlines change. No final grade or balance
 // ever differs from the model's, and once everything is up to date and answered, nothing is held.
 func TestWholeTermsFollowTheModel(t *testing.T) {
-	for seed := range runnertest.Few(min(2, *wholeTerms), *wholeTerms) {
+	for seed := range *wholeTerms {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			t.Parallel()
 			random := rand.New(rand.NewPCG(uint64(seed), 220))
