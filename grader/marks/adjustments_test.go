@@ -23,10 +23,11 @@ func TestAdjustmentsOfARacedAndOverriddenGrade(t *testing.T) {
 	}}}}
 	g.Corrected = &Corrected{Cost: 5}
 	g.Lateness = &Lateness{Cost: 30}
+	g.Marks = []Mark{{Name: "style", Points: 2, Max: 5}}
 	g.AddUp()
 	require.Equal(t, 14, g.Earned())
-	require.Equal(t, []Adjustment{{ForRaces, -4}, {ForOverrides, 3}, {ForCorrection, -5}, {ForLateness, -8}}, g.Adjustments())
-	require.Equal(t, []int{0, 5, 8}, []int{g.Points, g.Corrected.Points, g.Lateness.Points})
+	require.Equal(t, []Adjustment{{ForRaces, -4}, {ForOverrides, 3}, {ForMarks, 2}, {ForCorrection, -5}, {ForLateness, -10}}, g.Adjustments())
+	require.Equal(t, []int{0, 5, 10}, []int{g.Points, g.Corrected.Points, g.Lateness.Points})
 }
 
 // The order of the calls doesn't matter, and neither does repeating them.

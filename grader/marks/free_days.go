@@ -76,5 +76,9 @@ func (g *Grade) DescribeDaysLeft() string {
 	if all == nil {
 		return ""
 	}
-	return "Free days left after this deadline: " + strings.Join(all, "; ") + "."
+	text := "Free days left after this deadline: " + strings.Join(all, "; ") + "."
+	if c := g.Charge(); len(all) > 1 && c.Days > c.Free {
+		text += " Partners can use only the days that all of them have."
+	}
+	return text
 }

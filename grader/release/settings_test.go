@@ -153,3 +153,23 @@ func TestAStandalonePartBringsOnlyTheCodeOfEarlierLabs(t *testing.T) {
 		}
 	}
 }
+
+func TestReadmeStatesFreeDaysAndMarkedWork(t *testing.T) {
+	r := released(t, toyWith(t, `
+zone: UTC
+late: {per_day: 5}
+free_days: 5
+free_days_per_deadline: 2
+marked: {exam: {points: 80, weight: 1}}
+labs:
+  lab1-toy: {weight: 3, deadline: 2030-01-31 12:00, parts: {1A: 60, 1B: 30}, marked: {style: 10}}
+`), Options{})
+	require.NoError(t, r.Check())
+	readme := string(r.Files["README.md"])
+	require.Contains(t, readme, ", style (marked by the staff) | 100 | 75 % |\n| exam | marked by the staff | 80 | 25 % |")
+	require.Contains(t, readme, "| 1A, 1B, style | 100 points |")
+	require.Regexp(t, "5 free late days.* 2 at", readme)
+	for name, text := range r.Files {
+		require.True(t, name == "README.md" || !strings.Contains(string(text), "style"), "%s names the marked part", name)
+	}
+}

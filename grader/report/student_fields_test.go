@@ -17,7 +17,7 @@ import (
 var studentsFields = map[string]string{
 	"Branch":     `Name Commit IsDefault`,
 	"Overridden": `Reason Was Withheld Verdict LeftOut KeepsMax`,
-	"Candidate":  `Commit Files Penalty Version At SeenAt Scores`,
+	"Candidate":  `Commit Files Penalty Free Version At SeenAt Scores`,
 	"Choice":     `Rule Candidates Head ClosesAt Newer Branches`,
 	"Corrected":  `Files Reason Cost Points Changed`,
 	"Evidence":   `Failure Seed Race Processors RealTime Count Seeds`,
@@ -25,13 +25,16 @@ var studentsFields = map[string]string{
 		Generated Origin`,
 	"Grade": `Schema Lab Student Points Max Withheld Provisional Unread Files StandIns Deleted Stubs AllStubs LeftOut
 		Refusals Rejection Broken Warnings Parts Real On Base Counts Other Hidden Group Roster Lateness
-		Corrected Source Mix Sandbox Harness Go SubmittedHarness Exported Commit Choice Slug Code`,
-	"Lateness":   `HandedIn Deadline Late Closed Cost Points Says`,
+		Corrected Source Mix Sandbox Harness Go SubmittedHarness Exported Commit Choice Slug Code Marks DaysLeft`,
+	"Lateness":   `HandedIn Deadline Late Closed Cost Points Says Allowed Free IsUncovered`,
+	"Mark":       `Name Points Max Bonus Comment IsPending`,
+	"DaysLeft":   `Student Span`,
+	"Span":       `Least Most`,
 	"LeftOut":    `Path Why`,
 	"Note":       `Rule Text`,
 	"NotesCount": `Note Count Ignored`,
 	"PartScore": `Name Title Points Max Bonus Stubs Withheld Tests Worth RacePercent RaceCost FreeRaces Replaced
-		OnlyStubs Files Lacks StubFunctions Unused`,
+		OnlyStubs Files Lacks StubFunctions Unused IsMarked`,
 	"Person":    `Name`,
 	"Ref":       `ID At`,
 	"Refused":   `Path Cause Needs Lines`,

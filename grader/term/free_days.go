@@ -54,7 +54,7 @@ func Refresh(ctx context.Context, course *runner.Course, out string, print func(
 		}
 		print(fmt.Sprintf("Updated the free days in %s.", dir))
 		for _, line := range briefing.News() {
-			print(line)
+			print("  " + line)
 		}
 	}
 	return nil

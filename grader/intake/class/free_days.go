@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 
-	"distlabs/grader/internal/format"
 	"distlabs/grader/marks"
 	"distlabs/grader/people"
 )
@@ -46,14 +45,10 @@ func (c *Class) GrantFreeDays(balances []marks.Balance) {
 	c.hasFreeDays = true
 }
 
-// describeFreeDays returns the preview's cell about a submission that uses some days.
-func describeFreeDays(used int, balances []marks.Balance) string {
-	var left []string
-	for _, b := range balances {
-		left = append(left, b.After(used).String())
-	}
-	if left == nil {
+// describeFreeDays returns the preview's cell about the author with an index, whose submission uses some days.
+func describeFreeDays(used int, balances []marks.Balance, author int) string {
+	if author >= len(balances) {
 		return fmt.Sprint(used, " used")
 	}
-	return fmt.Sprintf("%d used, %s left", used, format.Series(left, "and"))
+	return fmt.Sprintf("%d used, %s left", used, balances[author].After(used))
 }

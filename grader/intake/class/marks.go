@@ -44,6 +44,26 @@ func (c *Class) ReadMarks(files []string) error {
 	return nil
 }
 
+// aboutPendingMarks returns a line for each unclear mark, and for each part that lacks some.
+func (c *Class) aboutPendingMarks() (lines []string) {
+	for i, part := range c.Lab.Marked {
+		var unmarked []string
+		for _, e := range c.Entries {
+			if m := e.marks[i]; m.Problem != "" {
+				lines = append(lines, fmt.Sprintf("%s: the mark for %s is unclear (%s)", e.Source.Student, part.Name, m.Problem))
+			} else if m.IsPending {
+				unmarked = append(unmarked, e.Source.Student)
+			}
+		}
+		if len(unmarked) > 0 && len(unmarked) == len(c.Entries) {
+			lines = append(lines, fmt.Sprintf("nobody has a mark for %s yet, so all grades will be held: pass your sheet with -marks", part.Name))
+		} else if unmarked != nil {
+			lines = append(lines, fmt.Sprintf("no mark for %s yet: %s", part.Name, strings.Join(unmarked, "; ")))
+		}
+	}
+	return lines
+}
+
 // withMarkedFiles adds the files that each mark was given for, and a doubt if other files count now.
 func (e *Entry) withMarkedFiles(facts Facts) Facts {
 	facts.Marked = maps.Clone(e.was.Marked) // a grading without the sheet must not forget them

@@ -195,11 +195,16 @@ func (p *Preview) Write(w io.Writer) error {
 		}
 		fmt.Fprintln(table, strings.Join(cells, "\t"))
 	}
+	authors := make(map[*Entry]int) // those who have a row so far
+	cells := func(l line) []string {
+		authors[l.entry]++
+		return p.cells(l, authors[l.entry]-1)
+	}
 	absent := p.class.Absent // in the order of the places
 	for _, place := range p.class.Matching.Places {
 		name := cmp.Or(place.Person.Name, place.Student)
 		if place.Match != nil {
-			row(name, place.Person, p.cells(p.lines[place.Match.Index])...)
+			row(name, place.Person, cells(p.lines[place.Match.Index])...)
 			continue
 		}
 		where := "none"
@@ -208,19 +213,19 @@ func (p *Preview) Write(w io.Writer) error {
 		} else if place.Unclear != "" {
 			where = "uncertain"
 		}
-		row(name, place.Person, where, "", describeDeadline(absent[0].Deadline), "", describeFreeDays(0, absent[0].balances))
+		row(name, place.Person, where, "", describeDeadline(absent[0].Deadline), "", describeFreeDays(0, absent[0].balances, 0))
 		absent = absent[1:]
 	}
 	for _, l := range p.others() {
 		if len(l.People) == 0 {
-			row(l.Student, people.Person{}, p.cells(l)...)
+			row(l.Student, people.Person{}, cells(l)...)
 		}
 		for _, person := range l.People {
 			name := l.Student
 			if len(l.People) > 1 {
 				name = person.Name
 			}
-			row(name, person, p.cells(l)...)
+			row(name, person, cells(l)...)
 		}
 	}
 	if err := table.Flush(); err != nil {
@@ -235,6 +240,9 @@ func (p *Preview) Write(w io.Writer) error {
 			fmt.Fprintf(w, "%s: %s\n", format.Plain(l.Student), format.Plain(note))
 		}
 	}
+	for _, text := range p.class.aboutPendingMarks() {
+		fmt.Fprintln(w, format.Plain(text))
+	}
 	return p.Summary(w)
 }
 
@@ -243,13 +251,13 @@ func (p *Preview) late(src intake.Source) bool {
 	return l != nil && l.Late
 }
 
-// cells returns the table's cells about a submission.
-func (p *Preview) cells(l line) []string {
+// cells returns the table's cells about a submission, for the author with an index.
+func (p *Preview) cells(l line, author int) []string {
 	submitted := ""
 	if !l.At.IsZero() {
 		submitted = format.Time(l.At.In(p.class.zone()))
 	}
-	freeDays := describeFreeDays(p.class.Lab.Late.Charge(l.Timing()).Free, l.entry.balances)
+	freeDays := describeFreeDays(p.class.Lab.Late.Charge(l.Timing()).Free, l.entry.balances, author)
 	return []string{l.Where(), submitted, describeDeadline(l.entry.Facts.Deadline), p.howLate(l.Source), freeDays}
 }
 

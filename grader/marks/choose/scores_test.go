@@ -15,7 +15,7 @@ var notForPoints = []string{
 	"Provisional", "Files", "StandIns", "Deleted", "Stubs", "AllStubs", "ChangedTests", "LeftOut", "Refusals", "Rejection",
 	"Broken", "Warnings", "Real", "On", "Group", "Canvas", "People", "Roster", "Keys", "TimeRemarks", "Source", "Mix",
 	"Sandbox", "Harness", "SubmittedHarness", "Go", "HandIn", "Uploads", "Exported", "Commit", "Choice", "Slug", "Code", "Hidden",
-	"Unread",
+	"Unread", "DaysLeft",
 }
 
 // If ScoresOf dropped a new setting, commits would silently be compared without it.
@@ -29,6 +29,7 @@ func TestScoresOfAccountsForEveryField(t *testing.T) {
 	g.Counts = marks.Better
 	g.Other = scores(4, 0, 2)
 	g.Corrected = &marks.Corrected{Cost: 1}
+	g.Marks = []marks.Mark{{Name: "style", Max: 1}}
 
 	for field, value := range reflect.ValueOf(*ScoresOf(g)).Fields() {
 		assert.Equal(t, slices.Contains(notForPoints, field.Name), value.IsZero(),

@@ -172,6 +172,26 @@ labs: {lab1-a: {deadline: 2030-01-20, parts: {1A: {deadline: 2030-01-10}, 1B: {}
 	}
 }
 
+func TestChangedFreeDaysAndMarkedWork(t *testing.T) {
+	const course = sample + `-- grader/course.yaml --
+zone: UTC
+late: {per_day: 1}
+free_days: 3
+marked: {exam: {points: 80, weight: 1}}
+labs: {lab1-a: {deadline: 2030-01-20, weight: 1, free_days_per_deadline: 2, marked: {style: 10}}}
+`
+	for _, tc := range []struct{ old, now, want string }{
+		{"days: 3", "days: 4", "free_days: 4, before 3"},
+		{"deadline: 2,", "deadline: 1,", "free days at each deadline: 1, before 2"},
+		{"points: 80", "points: 90", "marked work exam: 90 points with weight 1, before 80 points with weight 1"},
+		{"style: 10", "style: 12", "style"},
+	} {
+		found, err := Compare(commitOf(course), commitOf(strings.Replace(course, tc.old, tc.now, 1)), nil)
+		require.NoError(t, err)
+		require.Contains(t, strings.Join(append(found.Course, found.Labs[0].Lines...), "\n"), tc.want)
+	}
+}
+
 func TestSummaryIsShort(t *testing.T) {
 	var rows string
 	for i := range 40 {
