@@ -100,6 +100,7 @@ var adjustmentRows = map[marks.AdjustmentKind]func(*marks.Grade, marks.Adjustmen
 			row.Notes = notes("The work came after the closing time, so it earns no points.")
 		} else if charge.Free > 0 {
 			row.Label += fmt.Sprintf(" for %s, of which %d %s free", format.Counted(charge.Days, "late day"), charge.Free, format.Agreeing(charge.Free, "was", "were"))
+			row.Notes = append(row.Notes, notes(g.DescribeDaysLeft())...)
 		} else if charge.Days > 0 {
 			row.Label += " for " + format.Counted(charge.Days, "late day")
 		}

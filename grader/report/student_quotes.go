@@ -53,8 +53,8 @@ func quotesFor(g *marks.Grade, f marks.Failure) (caption string, quotes []quote)
 	return "This code ran shortly before the failure, but the bug itself may be elsewhere:", quotes
 }
 
-// shownCall matches a call in a message, such as "Compare(a, b)". Its group is the function.
-var shownCall = regexp.MustCompile(`(?:^|\s)(\p{Lu}\w*)\(`)
+// shownCall matches a call in a message, such as "Compare(a, b)" or "Less returned". Its group is the function.
+var shownCall = regexp.MustCompile(`(?:^|\s)(\p{Lu}\w*)(?:\(| returned )`)
 
 // declarationsOfCalls returns the positions of the student's functions whose calls a message shows. It leaves out
 // methods, because their results also depend on the code that ran before.

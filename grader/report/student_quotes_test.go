@@ -84,6 +84,10 @@ func TestAWrongResultQuotesItsFunction(t *testing.T) {
 	require.Len(t, quotes, 1)
 	require.Equal(t, 3, quotes[0].Number)
 
+	f.Text = "Compare returned After for two equal vectors"
+	_, quotes = quotesFor(g, f)
+	require.Equal(t, 3, quotes[0].Number)
+
 	f.Text = `Get("x") returned "y"`
 	_, quotes = quotesFor(g, f)
 	require.Equal(t, 1, quotes[0].Number)
