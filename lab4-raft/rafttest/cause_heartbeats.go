@@ -48,8 +48,7 @@ func (c *Cluster) showsEntry(
 		}
 	}
 	if hasLast || c.acceptsEntryAfter(server, leads, last, want[last-1]) {
-		return fmt.Sprintf("it had accepted that entry, and a request with PrevLogIndex %d shows that its log "+
-			"reaches beyond it", last)
+		return fmt.Sprintf("it accepted the entry earlier, and it still accepts a request with PrevLogIndex %d", last)
 	}
 	return ""
 }
@@ -71,7 +70,7 @@ func (c *Cluster) failFittingHeartbeat(
 	refused *call, server labrpc.NodeID, index raftapi.Index, term raftapi.Term, evidence string,
 ) {
 	w := refused.evidence()
-	w.Why = "This also holds for a request that contains nothing new, or that ends before the server's log does."
+	w.Why = "A matching request succeeds even if it contains nothing new, or ends before the server's log does."
 	c.fail(w, AcceptsWhatFits,
 		"server %d didn't accept a heartbeat with PrevLogIndex %d and PrevLogTerm %d, although it has that entry: %s",
 		server, index, term, evidence)

@@ -210,7 +210,7 @@ func (r *run) lastRequestOf(node int, until time.Duration) []act {
 
 // lastReplyOf returns the last reply that a node has set until a time, if there is one.
 func (r *run) lastReplyOf(node int, until time.Duration) []act {
-	replies := r.fields.Load().Replies()
+	replies := r.repliesUntilEvidence(node)
 	for i, reply := range slices.Backward(replies) {
 		if reply.Node != node || reply.At > until {
 			continue
@@ -225,6 +225,23 @@ func (r *run) lastReplyOf(node int, until time.Duration) []act {
 		return []act{{Row: screen.Row{Text: text, Place: reply.Place}, moment: reply.Moment, times: times}}
 	}
 	return nil
+}
+
+// repliesUntilEvidence returns the replies of all nodes, up to a node's last one that a violation cites. A test may send
+// further requests to find the cause, and a correct reply to these would be mistaken for the wrong one.
+func (r *run) repliesUntilEvidence(node int) []fields.Reply {
+	replies := r.fields.Load().Replies()
+	if r.failure.IsStall() {
+		return replies
+	}
+	evidence := r.evidenceEvents()
+	for i, reply := range slices.Backward(replies) {
+		isCited := func(e *trace.Event) bool { return e.Reply && e.Call == reply.Call }
+		if reply.Node == node && slices.ContainsFunc(evidence, isCited) {
+			return replies[:i+1]
+		}
+	}
+	return replies
 }
 
 func countOf[T any](all []T, counts func(T) bool) (n int) {

@@ -25,6 +25,52 @@ func (s *tally) Add(_, _ *struct{}) {
 	s.env.Apply(s.count, nil, "add")
 }
 
+func (s *tally) Refuse(_ *struct{}, ok *bool) {
+	*ok = false
+	labrpc.Wrote(ok, "", false)
+}
+
+func (s *tally) Accept(_ *struct{}, ok *bool) {
+	*ok = true
+	labrpc.Wrote(ok, "", false)
+}
+
+// A test gets a wrong reply, and sends another request before it fails. The history must show the wrong reply.
+func TestHistoryShowsTheCitedReply(t *testing.T) {
+	if labrpc.RaceEnabled {
+		t.Skip("variables aren't watched under the race detector")
+	}
+	var first int64
+	citeFirst := trace.CheckerFunc(func(e *trace.Event) *trace.RuleError {
+		switch {
+		case e.Kind == trace.Send && e.Reply && first == 0:
+			first = e.ID
+		case e.Kind == trace.Apply:
+			b := trace.Rules{}.Broken("NeverRefuses", "node 0 refused")
+			b.Cite(first)
+			return b
+		}
+		return nil
+	})
+	x := &test{t: t, limits: defaultLimits, result: Result{Seed: 1, Lab: "simtest"}, watches: true}
+	x.opt = Options{Nodes: 2, Checkers: []trace.Checker{citeFirst}}
+	x.body = func(w *World) {
+		w.Start(0, func(env *labrpc.Env) { env.Serve(&tally{env: env}) })
+		w.Start(1, func(env *labrpc.Env) {
+			go func() {
+				env.Peer(0).Call("tally.Refuse", new(struct{}), new(bool))
+				env.Peer(0).Call("tally.Accept", new(struct{}), new(bool))
+				env.Apply(1, nil, "done")
+			}()
+		})
+		w.Sleep(time.Second)
+	}
+	r, _ := x.run(1, nil)
+	shown := r.lastReplyOf(0, r.shownUntil())
+	require.Len(t, shown, 1)
+	require.Equal(t, "Refuse", screen.FunctionOf(shown[0].Place))
+}
+
 // Two requests are due at the same instant, and the first one leads to a violation. The network still delivers the
 // second one, but the history must not show its effects.
 func TestHistoryEndsWithTheViolation(t *testing.T) {
