@@ -227,8 +227,8 @@ func (r *run) lastReplyOf(node int, until time.Duration) []act {
 	return nil
 }
 
-// repliesUntilEvidence returns the replies of all nodes, up to a node's last one that a violation cites. A test may send
-// further requests to find the cause, and a correct reply to these would be mistaken for the wrong one.
+// repliesUntilEvidence returns the replies of all nodes, up to the last reply of this node that a violation cites. A
+// test may send further requests to find the cause, and a correct reply to these would be mistaken for the wrong one.
 func (r *run) repliesUntilEvidence(node int) []fields.Reply {
 	replies := r.fields.Load().Replies()
 	if r.failure.IsStall() {
