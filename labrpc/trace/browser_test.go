@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -60,6 +61,7 @@ func TestPagesInABrowser(t *testing.T) {
 		"repeated calls":          foldsRepeatedCalls,
 		"ten thousand events":     drawsTenThousandEvents,
 		"the picture":             showsAMoment,
+		"logical clocks":          playsLogicalClocks,
 		"variables":               showsVariables,
 		"all the evidence":        showsAllEvidence,
 		"browser zoom":            survivesZoom,
@@ -221,6 +223,28 @@ func opensAtTheFirstEvidence(t *testing.T, b *browsertest.Browser) {
 }
 
 // The button "Show this moment" opens the picture of the selected event, which one can play, without a server.
+// The tests of logical clocks hand most messages over without the network. Each of their events is a step.
+func playsLogicalClocks(t *testing.T, b *browsertest.Browser) {
+	tr := trace.Trace{Header: trace.Header{Nodes: []string{"process 0", "process 1"}}}
+	for i, text := range []string{"tick at (1,0)", "send m1 at (2,0)", "receive m1 at (0,1)"} {
+		at := time.Duration(i) * time.Millisecond
+		tr.Events = append(tr.Events,
+			trace.Event{ID: int64(i + 1), At: at, Kind: trace.LogLine, Node: i / 2, Key: "clock", Text: text})
+	}
+	tr.Events = append(tr.Events,
+		trace.Event{ID: 4, At: 3 * time.Millisecond, Kind: trace.Violation, Node: trace.Nobody, Key: "HappensBefore"})
+	states := []trace.Event{{Kind: trace.State, Node: 1, Cause: 3, Key: "timestamp", Value: "(0,1)"}}
+	file, _ := savePage(t, tr, trace.HTMLOptions{States: states, Evidence: []int64{2, 3}})
+	p := b.Open(t, browsertest.FileURL(file, ""), 1200, 800)
+	p.Click("#moment")
+	require.Equal(t, "process 0 → process 1: m1, timestamp (2,0)", p.Text("#picture .evidence li"))
+	require.Contains(t, p.Text(".said"), "3 of 3, 0.003 s", "the time of the violation")
+	p.Key("ArrowLeft")
+	p.Until(`document.querySelector(".said").textContent.includes("Process 0: send m1 at (2,0).")`)
+	p.Until(`document.querySelector("#picture .message:not(.cited) text")?.textContent === "m1"`)
+	require.Empty(t, p.Complaints())
+}
+
 func showsAMoment(t *testing.T, b *browsertest.Browser) {
 	tr := election()
 	var states []trace.Event
