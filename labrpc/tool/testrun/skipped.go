@@ -100,6 +100,8 @@ func (r *Record) add(later *Record) {
 		return
 	}
 	r.Exit, r.State = later.Exit, later.State
-	r.Diagram, r.Trace = later.Diagram, later.Trace
+	if r.Diagram == nil {
+		r.Diagram, r.Trace = later.Diagram, later.Trace
+	}
 	r.Story, r.SeenOnce = later.Story, later.SeenOnce
 }

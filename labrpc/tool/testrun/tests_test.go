@@ -9,6 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"distlabs/labrpc/simtest"
 	"distlabs/labrpc/stack"
 	"distlabs/labrpc/switches"
 	"distlabs/labrpc/tool/testrun"
@@ -43,6 +44,12 @@ func TestChild(t *testing.T) {
 			fmt.Println(strings.Repeat("x", 100))
 		}
 		fmt.Println("the end")
+	case "fails":
+		for _, name := range []string{"m", "a", "z"} {
+			t.Run(name, func(t *testing.T) {
+				simtest.Run(t, simtest.Options{Nodes: 1}, func(w *simtest.World) { w.Failf("Agreement", "subtest %s", name) })
+			})
+		}
 	case "loses":
 		require.NoError(t, os.Remove(os.Getenv(switches.Reached)))
 	}
@@ -52,6 +59,16 @@ func runChild(t *testing.T, what string, tests testrun.Tests) (*testrun.Record, 
 	t.Setenv(child, what)
 	tests.Tests, tests.Limit = []string{"TestChild"}, time.Minute
 	return here(t).Test(t.Context(), tests)
+}
+
+// Callers show the diagram beside the first failure, although later subtests have failed too.
+func TestTheDiagramIsThatOfTheFirstFailure(t *testing.T) {
+	r, err := runChild(t, "fails", testrun.Tests{Diagram: true, Seeds: []uint64{2, 1, 3}})
+	require.NoError(t, err)
+	require.Equal(t, "subtest m", r.Results[0].Failure.Text)
+	require.Contains(t, string(r.Diagram), "subtest m")
+	require.Contains(t, string(r.Trace), "subtest m")
+	require.Contains(t, string(r.Trace), `"seed":2,`)
 }
 
 // The beginning and the end of a long output remain.
