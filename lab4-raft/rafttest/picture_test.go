@@ -1,13 +1,18 @@
 package rafttest
 
 import (
+	"bytes"
+	"errors"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"distlabs/lab4-raft/raftapi"
+	"distlabs/labgob"
 	"distlabs/labrpc"
 	"distlabs/labrpc/explore"
+	"distlabs/labrpc/trace"
 )
 
 func valuesOf(states []explore.State) map[string]string {
@@ -27,6 +32,35 @@ func TestALogThatIsNotSavedIsNotEmpty(t *testing.T) {
 	require.Contains(t, valuesOf(o.Read(0, nil, false))["log"], "not read")
 	o.view.ignoreDisks()
 	require.Contains(t, valuesOf(o.Read(0, nil, false))["log"], "not read")
+}
+
+// A savedBytes is the payload of a Save.
+type savedBytes []byte
+
+func (b savedBytes) State() []byte       { return b }
+func (b savedBytes) Snapshot() []byte    { return nil }
+func (b savedBytes) Text(int) string     { return "" }
+func (b savedBytes) Unmarshal(any) error { return errors.ErrUnsupported }
+
+func TestALongLogIsDecodedOnlyWhenItIsNeeded(t *testing.T) {
+	o := NewObserver(CheckerOptions{Servers: []labrpc.NodeID{0}, Machines: 1})
+	o.SkipsLongLogs = true
+	save := func(entries int, kind string) {
+		var state bytes.Buffer
+		log := Log(slices.Repeat([]raftapi.Term{1}, entries)...)
+		require.NoError(t, labgob.NewEncoder(&state).Encode(raftapi.Saved{CurrentTerm: 1, Log: log}))
+		e := trace.Event{Kind: trace.Save, ID: 1, N: int64(entries), Value: kind, Payload: savedBytes(state.Bytes())}
+		require.NoError(t, o.Observe(&e))
+	}
+	save(2, "")
+	require.Equal(t, "terms 1 1", valuesOf(o.States()[0])["log"])
+	save(2000, "")
+	require.Contains(t, valuesOf(o.States()[0])["log"], "not read")
+	require.Equal(t, "2000 of term 1", valuesOf(o.Read(0, reporter{}, false))["last entry"])
+	save(2001, "")
+	save(2002, trace.Cached)
+	require.NoError(t, o.Observe(&trace.Event{Kind: trace.Crash}))
+	require.Equal(t, "2001 of term 1", valuesOf(o.LastStates()[0])["last entry"])
 }
 
 func TestTheTextOfALog(t *testing.T) {

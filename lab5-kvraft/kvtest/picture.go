@@ -90,6 +90,7 @@ func (o Options) observer() *rafttest.Observer {
 	}
 	observer := rafttest.NewObserver(rafttest.CheckerOptions{Servers: servers, Machines: o.Servers + o.More})
 	observer.CommandText, observer.ShowsConfigs, observer.OmitsApplied = entryText, o.changes, true
+	observer.SkipsLongLogs = true // lab 4's checkers decode each Save anyway, but lab 5's don't
 	return observer
 }
 
