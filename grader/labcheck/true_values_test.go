@@ -54,6 +54,7 @@ var valuePatterns = []valuePattern{
 	{`NODE's predecessor is (node \d+|unknown)`, "$1", "predecessor", `^$2$`},
 	{` (\d+)→(\d+)`, "node $1", "successors", `\b$2\b`},
 	{`of NODE's finger table contains node (\d+)`, "$1", "fingers", `\b$2\b`},
+	{`^Announce on NODE returned (?:the peers |\d+ peers \()(\[[\d ]*\])`, "$1", "last Announce", `^$2 for `},
 	{`NODE replied to FindValue for ` + quoted + ` with ` + quoted, "$1", "stores", `$2`},
 
 	{`NODE is in term (\d+)`, "$1", "term", `^$2$`},

@@ -38,6 +38,13 @@ func (o *Oracle) keys() []string {
 	return slices.Sorted(maps.Keys(o.owners))
 }
 
+// keysOf returns the keys that node p owns.
+func (o *Oracle) keysOf(p labrpc.NodeID) []string {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(o.owners)), func(key string) bool { return o.owners[key] != p })
+}
+
 // stray returns a key without an owner that a node has looked up.
 func (o *Oracle) stray() (key string, asked bool) {
 	o.mu.Lock()

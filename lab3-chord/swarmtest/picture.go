@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"distlabs/lab3-chord/chordapi"
 	"distlabs/lab3-chord/peertest"
 	"distlabs/labrpc"
 	"distlabs/labrpc/explore"
@@ -89,15 +90,35 @@ func (s *Swarm) openTo(p labrpc.NodeID) (neighbours []int) {
 	return slices.Sorted(maps.Keys(s.checker.peers[p].open))
 }
 
-// states returns whether the oracle names a node as the owner of a torrent, and the peers that the node knows.
+// states returns the torrents that a node owns according to the oracle, the peers that it knows, and the result of its
+// last Announce.
 func (m *Meeting) states(p labrpc.NodeID) []explore.State {
-	m.oracle.mu.Lock()
-	owns := slices.Contains(slices.Collect(maps.Values(m.oracle.owners)), p)
-	m.oracle.mu.Unlock()
-	return []explore.State{
-		{Key: "owns the torrent", Value: fmt.Sprint(owns), Source: "set by the test"},
+	var owned []string
+	for _, key := range m.oracle.keysOf(p) {
+		owned = append(owned, fmt.Sprintf("%.8s…", key)) // like the text of an InfoHash
+	}
+	states := []explore.State{
+		{Key: "owns the torrents", Value: cmp.Or(strings.Join(owned, ", "), "none"), Source: "set by the test"},
 		tracked(m.finders[p]),
 	}
+	if result := m.results[p].Load(); result != nil {
+		states = append(states, explore.State{Key: "last Announce", Value: result.String(), Known: true})
+	}
+	return states
+}
+
+// An announceResult is what a call of Announce has returned.
+type announceResult struct {
+	torrent chordapi.InfoHash
+	peers   []labrpc.NodeID
+	ok      bool
+}
+
+func (r *announceResult) String() string {
+	if !r.ok {
+		return fmt.Sprintf("false for %v", r.torrent)
+	}
+	return fmt.Sprintf("%v for %v", slices.Sorted(slices.Values(r.peers)), r.torrent)
 }
 
 // tracked returns the peers that a tracker holds, in all its swarms.

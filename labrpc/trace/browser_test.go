@@ -234,7 +234,11 @@ func playsLogicalClocks(t *testing.T, b *browsertest.Browser) {
 	tr.Events = append(tr.Events,
 		trace.Event{ID: 4, At: 3 * time.Millisecond, Kind: trace.Violation, Node: trace.Nobody, Key: "HappensBefore"})
 	states := []trace.Event{{Kind: trace.State, Node: 1, Cause: 3, Key: "timestamp", Value: "(0,1)"}}
-	file, _ := savePage(t, tr, trace.HTMLOptions{States: states, Evidence: []int64{2, 3}})
+	fields := &trace.Fields{Changes: []trace.FieldChange{
+		{Field: "time", Value: "one"},
+		{After: 1, At: time.Millisecond, Field: "time", Value: "two"},
+	}}
+	file, _ := savePage(t, tr, trace.HTMLOptions{States: states, Fields: fields, Evidence: []int64{2, 3}})
 	p := b.Open(t, browsertest.FileURL(file, ""), 1200, 800)
 	p.Click("#moment")
 	require.Equal(t, "process 0 → process 1: m1, timestamp (2,0)", p.Text("#picture .evidence li"))
@@ -242,6 +246,10 @@ func playsLogicalClocks(t *testing.T, b *browsertest.Browser) {
 	p.Key("ArrowLeft")
 	p.Until(`document.querySelector(".said").textContent.includes("Process 0: send m1 at (2,0).")`)
 	p.Until(`document.querySelector("#picture .message:not(.cited) text")?.textContent === "m1"`)
+	require.Contains(t, p.Text("#variables"), "two")
+	p.Key("ArrowLeft")
+	require.Contains(t, p.Text("#variables"), "one")
+	require.NotContains(t, p.Text("#variables"), "two", "it is set in the next step")
 	require.Empty(t, p.Complaints())
 }
 
