@@ -171,12 +171,16 @@ func (h *history) learn(r *record, shown *run) *violation {
 }
 
 // edges returns the edges that leave a transaction whose run is known. They lead only to such transactions.
+//
+// If several edges join the same pair, a cycle gets the first. Real time comes before overwriting, because nobody can
+// be blamed for missing the write of a transaction that began later.
 func (h *history) edges(r *record) (out []edge) {
 	for _, key := range r.Writes {
 		for _, to := range h.readers[version{key, r.Name}] {
 			out = append(out, edge{from: r, to: to, reason: readFrom, key: key})
 		}
 	}
+	out = append(out, h.realTimeEdges(r)...)
 	for _, key := range r.Keys {
 		for _, to := range h.readers[version{key, r.run.sources[key]}] {
 			if to != r && slices.Contains(to.Writes, key) {
@@ -184,8 +188,13 @@ func (h *history) edges(r *record) (out []edge) {
 			}
 		}
 	}
+	return out
+}
+
+// realTimeEdges returns the edges to the transactions that began after one returned.
+func (h *history) realTimeEdges(r *record) (out []edge) {
 	if r.ended == nil {
-		return out
+		return nil
 	}
 	first := sort.Search(len(h.byBegin), func(i int) bool { return h.byBegin[i].began.ID > r.ended.ID })
 	for _, to := range h.byBegin[first:] {

@@ -76,6 +76,10 @@ func TestCycles(t *testing.T) {
 			[]string{"T1 a1*", "T1:", "T2 a1", "T2:"},
 			[]string{"T1 realTime  T2", "T2 overwrote a1 T1"},
 		},
+		"a stale read that resembles write skew": {
+			[]string{"T1 a1* b1", "T1:", "T2 a1 b1*", "T2:"},
+			[]string{"T1 realTime  T2", "T2 overwrote a1 T1"},
+		},
 		"serializable, but not strictly": {
 			[]string{"T1 a1 b1", "T2 a1*", "T2:", "T3 b1*", "T3:", "T1: b1=T3(-)"},
 			[]string{"T1 overwrote a1 T2", "T2 realTime  T3", "T3 readFrom b1 T1"},
