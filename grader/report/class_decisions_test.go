@@ -113,6 +113,11 @@ func TestAnUploadThatMatchesNobody(t *testing.T) {
 	require.Contains(t, readFile(t, c.Out, "canvas.csv"), "Cleo Sample,,,cleo,,10")
 }
 
+func TestAnAmbiguousFolderDoesNotLookLikeAStudent(t *testing.T) {
+	c := newTypedClass(t, "name,sid\nWei,1001\nWei,1002\n")
+	require.Regexp(t, `<th scope="row">.*Wei</a>.*not assigned to a student`, c.page(c.facts(c.submission("Wei", nil))))
+}
+
 func TestAnArchiveThatTheGraderCannotOpen(t *testing.T) {
 	c := newTypedClass(t, "name\nada\n")
 	c.Submissions = map[string]class.Facts{"ada": {UnreadWork: intake.UnreadWork{Why: "work.7z can't be opened"}}}
@@ -127,7 +132,7 @@ func TestAnArchiveThatTheGraderCannotOpen(t *testing.T) {
 	require.Contains(t, own("staff"), "The submission is at class/ada.")
 	require.NotContains(t, own("students"), "class/ada")
 	for _, page := range []string{index, own("staff"), own("students")} {
-		require.Contains(t, strings.ToLower(page), "work.7z can't be opened")
+		require.Contains(t, page, "work.7z can't be opened")
 		require.NotRegexp(t, "stubs unchanged|unchanged stubs|was not attempted|did not attempt 0|Not attempted", page)
 	}
 

@@ -118,6 +118,8 @@ func newStudentTable(v *classView) *studentTable {
 		if v.Outcome.MatchesNobody(g) {
 			t.choose(row, byStatus, statusUnmatched)
 			row.Findings = slices.Insert(row.Findings, 0, marks.Finding{What: "matches nobody on the roster", Verdict: marks.Broken})
+		} else if !v.Outcome.HasStudent(g) {
+			row.Findings = slices.Insert(row.Findings, 0, marks.Finding{What: "not assigned to a student", Verdict: marks.Broken})
 		}
 		t.Rows = append(t.Rows, row)
 	}

@@ -99,6 +99,7 @@ func TestPartialCreditForARace(t *testing.T) {
 	o := record.Override{Student: "ada", Test: "TestCountsUp0A", Points: 3, Reason: "harmless"}
 	record.ApplyOverrides(g, []record.Override{o})
 	require.Equal(t, []string{"You lost 1 point in part 0A because your code has a data race."}, headlines(g))
+	require.Regexp(t, "^Data races cost 2 .* given some of these points back", explain(g)[0].Why)
 	require.Equal(t, `    10  Points from the tests
           8 in 0A + 2 in 0B
     −2  Data races in part 0A
