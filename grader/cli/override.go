@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os/user"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -200,8 +201,12 @@ func (o *overrideCommand) change(stored *grading.Stored) (err error) {
 // printEffectOnOne prints the new points of a test and of the submission, and how they follow from the test's weight.
 func (o *overrideCommand) printEffectOnOne(g *marks.Grade, test marks.Test, was affectedPoints) {
 	now := affectedPointsOf(g, o.Test)
-	line := fmt.Sprintf("%s: %s earns %d of %d points (was %d); total %d %s (was %d)",
-		format.Plain(record.NameOf(g)), o.Test, now.earned, test.Points, was.earned,
+	before := strconv.Itoa(was.earned)
+	if was.hasRace { // the override cancels the race, so fewer points can give a higher total
+		before += ", with a data race"
+	}
+	line := fmt.Sprintf("%s: %s earns %d of %d points (was %s); total %d %s (was %d)",
+		format.Plain(record.NameOf(g)), o.Test, now.earned, test.Points, before,
 		now.total, format.Plural(now.total, "point"), was.total)
 	isOverridden := func(t marks.TestScore) bool { return t.Test == o.Test }
 	for _, part := range g.Parts {
@@ -252,12 +257,15 @@ func (o *overrideCommand) decideZeros(stored *grading.Stored) error {
 }
 
 // affectedPoints holds the numbers that an override can change: the test's points and the submission's total.
-type affectedPoints struct{ earned, total int }
+type affectedPoints struct {
+	earned, total int
+	hasRace       bool // the test's data race costs points
+}
 
 func affectedPointsOf(g *marks.Grade, test string) affectedPoints {
 	r := affectedPoints{total: g.Points}
 	if score, err := g.ScoreOf(test); err == nil {
-		r.earned = score.Points
+		r.earned, r.hasRace = score.Points, score.RaceCost > 0 && score.Overridden == nil
 	}
 	return r
 }
