@@ -43,7 +43,7 @@ type readNode struct {
 	reading   chan struct{} // closed when the last call of read has returned
 }
 
-// changedByReading is the rule that ends a repetition if reading a node has changed the student's variables. The
+// changedByReading is the rule that ends a repetition if reading a node has changed the states that it reports. The
 // pictures would no longer show the run that has failed.
 const changedByReading = "ChangedByReading"
 
@@ -116,7 +116,7 @@ func (r *run) readNodes(now time.Duration, changed []fields.Group, w *fields.Wat
 		}
 	}
 	rd.isLastLook.Store(rd.hasEnded || rd.atViolation > 0 && rd.atViolation == events)
-	hasRead := false
+	var read []labrpc.NodeID
 	for id := range rd.nodes {
 		n := &rd.nodes[id]
 		if slices.ContainsFunc(changed, func(g fields.Group) bool { return g.Node == id }) {
@@ -126,9 +126,9 @@ func (r *run) readNodes(now time.Duration, changed []fields.Group, w *fields.Wat
 			continue
 		}
 		states, problem := n.look(*rd.read.Load(), labrpc.NodeID(id))
-		hasRead = true
 		switch {
 		case problem == "":
+			read = append(read, labrpc.NodeID(id))
 			n.isFresh = true
 			n.readIn = rd.rounds
 			rd.record(id, states, "", after)
@@ -137,9 +137,21 @@ func (r *run) readNodes(now time.Duration, changed []fields.Group, w *fields.Wat
 			rd.record(id, n.states, problem, after)
 		}
 	}
-	if hasRead && slices.ContainsFunc(w.Look(), isAssigned) {
-		r.fail(&Failure{Cause: Undecided, Rule: changedByReading, Text: "reading a node's state changed its variables."})
+	if len(read) == 0 || !slices.ContainsFunc(w.Look(), isAssigned) {
+		return
 	}
+	// An event loop may note the time and its reply whenever it is asked. That does no harm.
+	if slices.ContainsFunc(read, rd.readsDifferently) {
+		r.fail(&Failure{Cause: Undecided, Rule: changedByReading, Text: "reading a node's state changed that state."})
+	}
+	w.Look() // so that these changes don't count as the node's next step
+}
+
+// readsDifferently reads a node that has just been read, and reports whether the result is another one.
+func (rd *reader) readsDifferently(id labrpc.NodeID) bool {
+	n := &rd.nodes[id]
+	states, problem := n.look(*rd.read.Load(), id)
+	return problem != "" || !slices.Equal(states, n.states)
 }
 
 // isAssigned reports whether the student's code is known to have made one of these changes.
