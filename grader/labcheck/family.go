@@ -99,6 +99,10 @@ func (f *Family) Run(ctx context.Context) error {
 // onVariants returns the reference of a lab on a few solutions of each lab that it builds on. Together they cover each
 // alternative of that lab.
 func onVariants(course *runner.Course, lab *marks.Lab, reference map[string][]byte) (all []Combination, err error) {
+	separation, err := separationOf(course, lab)
+	if err != nil {
+		return nil, err
+	}
 	for _, owner := range course.LabsOf(lab)[1:] {
 		variety, err := readVariants(course, owner)
 		if err != nil {
@@ -116,7 +120,12 @@ func onVariants(course *runner.Course, lab *marks.Lab, reference map[string][]by
 			for base, text := range owner.FilesOf(owner, c.Files) {
 				files[lab.Named(owner, base)] = text
 			}
-			all = append(all, Combination{Variants: c.Variants, Of: owner.Dir, Files: files})
+			all = append(all, Combination{
+				Variants: c.Variants,
+				Of:       owner.Dir,
+				Files:    files,
+				Parts:    separation.partsToTest(reference, files),
+			})
 		}
 	}
 	return all, nil

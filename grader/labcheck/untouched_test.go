@@ -97,12 +97,16 @@ func prerequisitesOf(t *testing.T, course *runner.Course, lab *marks.Lab, part m
 	return files
 }
 
-// variantsWithout returns the variants that are whole programs and don't implement a part.
+// variantsWithout returns the variants that are whole programs and don't implement a part. It leaves out those that
+// share no code with the part, because its tests would run on nothing but the stubs.
 func variantsWithout(t *testing.T, course *runner.Course, lab *marks.Lab, part marks.Part) (without []Combination) {
 	variety, err := readVariants(course, lab)
 	require.NoError(t, err)
+	mayShareCode := func(other string) bool {
+		return !variety.separation.isSeparate(part.Name) && !variety.separation.isSeparate(other)
+	}
 	for _, variant := range variety.all {
-		if len(variant.Parts) > 0 && !slices.Contains(variant.Parts, part.Name) {
+		if slices.ContainsFunc(variant.Parts, mayShareCode) && !slices.Contains(variant.Parts, part.Name) {
 			c, err := variety.combination(variant)
 			require.NoError(t, err)
 			without = append(without, c)

@@ -56,8 +56,9 @@ func (v *Variant) goesWith(other *Variant) bool {
 
 // A Variety holds the reference of a lab and its variants.
 type Variety struct {
-	reference map[string][]byte
-	all       []*Variant // sorted by name
+	reference  map[string][]byte
+	all        []*Variant // sorted by name
+	separation separation
 }
 
 // readVariants reads the variants of a lab. A lab without any is not an error.
@@ -71,6 +72,9 @@ func readVariants(c *runner.Course, lab *marks.Lab) (*Variety, error) {
 		return nil, err
 	}
 	v := &Variety{reference: reference}
+	if v.separation, err = separationOf(c, lab); err != nil {
+		return nil, err
+	}
 	for _, path := range paths {
 		r, err := recipe.Read(path, "choice", "not-with", "parts", "on")
 		if err != nil {
@@ -143,7 +147,7 @@ type Combination struct {
 	Variants []*Variant // sorted by name; empty for the reference
 	Of       string     // the variants' lab if the tested lab builds on it; otherwise ""
 	Files    map[string][]byte
-	Parts    []string // the parts that it implements; empty means all
+	Parts    []string // the parts whose tests it must pass; empty means all
 
 	unfinished bool // it is the reference with only Parts
 }
@@ -238,6 +242,9 @@ func (v *Variety) combination(variants ...*Variant) (Combination, error) {
 	c.Files, err = withImports(v.reference, c.Files)
 	if err != nil {
 		return c, fmt.Errorf("%s: %w", c.Name(), err)
+	}
+	if len(variants) > 0 {
+		c.Parts = v.separation.partsToTest(v.reference, c.Files)
 	}
 	return c, nil
 }
