@@ -48,7 +48,7 @@ type lockArgs struct {
 }
 
 func (a *lockArgs) conflictsWith(b *lockArgs) bool {
-	return a.ID != b.ID && slices.ContainsFunc(a.Keys, func(key string) bool {
+	return slices.ContainsFunc(a.Keys, func(key string) bool {
 		isWritten := slices.Contains(a.Writes, key) || slices.Contains(b.Writes, key)
 		return isWritten && slices.Contains(b.Keys, key)
 	})
