@@ -26,7 +26,7 @@ func (c Costs) table() []string {
 		heading = append(heading, fmt.Sprint(verb, " ", cost.Shards))
 	}
 	rows := [][]string{append(heading, "commits/s"), append([]string{"yours"}, c.cells()...)}
-	lines := []string{"Round trips/requests/saves per transaction (write 2 = it writes on 2 shards):"}
+	lines := []string{"Round trips/requests/saves on 1, 2 or 4 shards, and commits/s under conflicts:"}
 	for _, row := range append(rows, ourCosts...) {
 		line := fmt.Sprintf("  %-15s", row[0])
 		for _, cell := range row[1:] {
