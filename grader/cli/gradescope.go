@@ -163,12 +163,12 @@ func filesOfAutograder(c *runner.Course, lab *marks.Lab, g *gradescopeCommand) (
 // experiments add text after a space or a hyphen.
 var releasePrefix = regexp.MustCompile(`^go1(\.\d+)+((rc|beta)\d+)?`)
 
-// goRelease returns the name under which a version of Go can be downloaded, such as go1.26.0.
+// goRelease returns the name under which a version of Go can be downloaded, such as go1.27.0.
 func goRelease(version string) (string, error) {
 	release := releasePrefix.FindString(version)
 	if release == "" || strings.Contains(version, "devel") {
 		return "", fmt.Errorf("this grader was compiled with Go %q, which is not a release that the autograder's "+
-			"image can download: set GOTOOLCHAIN to a release, such as GOTOOLCHAIN=go1.26.0, and run the command "+
+			"image can download: set GOTOOLCHAIN to a release, such as GOTOOLCHAIN=go1.27.0, and run the command "+
 			"again", version)
 	}
 	return release, nil

@@ -19,7 +19,7 @@ import (
 func addSwitches(t *testing.T, course *runner.Course) {
 	const from, to = "../../labrpc/switches", "distlabs/labrpc/switches"
 	require.NoError(t, os.CopyFS(course.Path(to), os.DirFS(from)))
-	require.NoError(t, os.WriteFile(course.Path("distlabs/go.mod"), []byte("module distlabs\n\ngo 1.26\n"), 0o644))
+	require.NoError(t, os.WriteFile(course.Path("distlabs/go.mod"), []byte("module distlabs\n\ngo 1.27.0\n"), 0o644))
 	mod := runnertest.ReadText(t, course.Path("go.mod")) +
 		"\nrequire distlabs v0.0.0\n\nreplace distlabs => ./distlabs\n"
 	require.NoError(t, os.WriteFile(course.Path("go.mod"), []byte(mod), 0o644))

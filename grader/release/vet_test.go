@@ -45,7 +45,7 @@ func TestVetStopsOnlyForGoTest(t *testing.T) {
 	} {
 		t.Setenv("VERSION", c.version)
 		dir := t.TempDir()
-		require.NoError(t, disk.WriteAll(dir, Tree{"go.mod": []byte("module a\n\ngo 1.26\n"), "a.go": []byte(c.code)}))
+		require.NoError(t, disk.WriteAll(dir, Tree{"go.mod": []byte("module a\n\ngo 1.27.0\n"), "a.go": []byte(c.code)}))
 		var out strings.Builder
 		err := vet(t.Context(), dir, &out)
 		require.Equal(t, c.stops, err != nil, "%+v: %v", c, err)

@@ -115,9 +115,9 @@ type codeLine struct {
 func excerpts(g *marks.Grade, places []string) (all []excerpt) {
 	const most, around = 3, 5
 	for _, at := range places[:min(most, len(places))] {
-		colon := strings.LastIndex(at, ":")
-		line, _ := strconv.Atoi(at[colon+1:]) // digits
-		lines := record.LinesOf(g.Code[at[:colon]])
+		file, digits, _ := strings.CutLast(at, ":")
+		line, _ := strconv.Atoi(digits)
+		lines := record.LinesOf(g.Code[file])
 		x := excerpt{Place: at}
 		for n := max(1, line-around); n <= min(len(lines), line+around); n++ {
 			x.Lines = append(x.Lines, codeLine{Number: n, Text: lines[n-1], At: n == line})

@@ -107,8 +107,8 @@ var refusals = []refusal{
 			"so runs could not be reproduced from their seed; use hash/fnv",
 	},
 	{
-		packages: []string{"encoding/json/jsontext", "encoding/json/v2"},
-		why:      "isn't available in every Go version that the grader may use; use encoding/json",
+		packages: []string{"encoding/json/v2"},
+		why:      "writes maps in random order, so runs could not be reproduced from their seed; use encoding/json",
 	},
 	{
 		packages: []string{"testing", "distlabs/labrpc/attest", "distlabs/labrpc/simtest", "distlabs/solutions", "distlabs/grader"},

@@ -116,18 +116,6 @@ type sourceV1 struct{ Place }
 func (s sourceV1) Int63() int64 { return int64(s.Uint64() >> 1) }
 func (sourceV1) Seed(int64)     {}
 
-type integer interface {
-	~int | ~int8 | ~int16 | ~int32 | ~int64 | ~uint | ~uint8 | ~uint16 | ~uint32 | ~uint64 | ~uintptr
-}
-
-// N replaces [rand.N].
-func N[Int integer](at Place, n Int) Int {
-	if n <= 0 {
-		return rand.N(n) // panics
-	}
-	return Int(Rand(at).Uint64N(uint64(n)))
-}
-
 // Yield lets the goroutines that are ready run first. No virtual time passes, and no message arrives meanwhile.
 //
 // A test calls it while it makes hundreds of goroutines ready at one instant. Go's scheduler keeps only 256 of them in

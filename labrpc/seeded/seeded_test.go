@@ -27,7 +27,7 @@ func TestChoicesDependOnlyOnTheSeed(t *testing.T) {
 		choose  func() any
 	}{
 		"IntN":    {3, func() any { return Rand(1).IntN(3) }},
-		"N":       {3, func() any { return N(1, uint8(3)) }},
+		"N":       {3, func() any { return Rand(1).N(uint8(3)) }},
 		"numbers": {6, func() any { return slices.Collect(Keys(1, map[int]bool{1: true, 2: true, 3: true})) }},
 		"strings": {6, func() any { return slices.Collect(Values(1, map[string]int{"": 1, "ab": 2, "ba": 3})) }},
 		"structs": {6, func() any {

@@ -26,7 +26,7 @@ func repeat(l *loops, most int, pause time.Duration, before func()) int {
 }
 
 func TestOnlyEndlessLoopsAreStopped(t *testing.T) {
-	byNode := parseStacks("goroutine 8 [chan receive (durable), synctest bubble 7 labels:{\"node\": \"1\"}]:\n" +
+	byNode := parseStacks("goroutine 8 [chan receive (durable), synctest bubble 7] {node: 1}:\n" +
 		"distlabs/labrpc.(*ClientEnd).Call(0xc000, {0x1, 0x2})\n\t/course/labrpc/call.go:12 +0x1\n" +
 		"distlabs/lab3-chord.(*Node).find(0xc000116000)\n\t/course/lab3-chord/node.go:88\n")
 	byTest := []goroutine{byNode[0]}

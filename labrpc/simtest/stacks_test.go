@@ -8,7 +8,7 @@ import (
 
 // The callers in the protocol's file matter, and not the helper's inner calls.
 func TestCallersOfABlockedHelper(t *testing.T) {
-	all := parseStacks(`goroutine 7 [chan send (durable), synctest bubble 7 labels:{"node": "1"}]:
+	all := parseStacks(`goroutine 7 [chan send (durable), synctest bubble 7] {node: 1}:
 distlabs/lab2-election.(*actor).post(0xc000116000)
 	/course/lab2-election/actor.go:9 +0x1
 distlabs/lab2-election.(*actor).do(0xc000116000)
@@ -28,7 +28,7 @@ distlabs/lab2-election.(*actor).loop(0xc000116000)
 }
 
 func TestAStoppedClockNamesTheHelpersCaller(t *testing.T) {
-	all := parseStacks(`goroutine 7 [chan send, synctest bubble 7 labels:{"node": "1"}]:
+	all := parseStacks(`goroutine 7 [chan send, synctest bubble 7] {node: 1}:
 distlabs/lab2-election.post()
 	/course/lab2-election/actor.go:9 +0x1
 distlabs/lab2-election.(*Bully).Elect(0xc000117000)

@@ -18,7 +18,7 @@ const stacks = `goroutine 21 [running]:
 distlabs/labrpc/simtest.dump()
 	/course/labrpc/simtest/stacks.go:77 +0x4f
 
-goroutine 34 [sync.Mutex.Lock, 2 minutes, synctest bubble 7 labels:{"node": "2"}]:
+goroutine 34 [sync.Mutex.Lock, 2 minutes, synctest bubble 7] {node: 2}:
 internal/sync.runtime_SemacquireMutex(0xc0001?, 0x0?, 0x1?)
 	/usr/local/go/src/runtime/sema.go:95 +0x25
 internal/sync.(*Mutex).lockSlow(0xc000116000)
@@ -32,7 +32,7 @@ distlabs/labrpc.(*Network).serve(0xc0001b2000)
 created by distlabs/labrpc.(*Network).startHandler in goroutine 30
 	C:/Users/Ada/course/labrpc/server.go:131 +0x9e
 
-goroutine 35 [chan receive (durable), synctest bubble 7 labels:{"node": "2"}]:
+goroutine 35 [chan receive (durable), synctest bubble 7] {node: 2}:
 distlabs/labrpc.(*call).wait(0xc000136000)
 	/course/labrpc/call.go:85 +0x2f
 distlabs/labrpc.(*ClientEnd).Call(0xc00010, {0x5, 0x6}, {0x1, 0x2}, {0x3, 0x4})
@@ -205,7 +205,7 @@ distlabs/lab4-raft.(*Raft).apply(0xc000116000)
 // A goroutine that is in no method of the lock's type can hardly hold the lock, even if it
 // waits for a Call.
 func TestHoldersHaveTheSameType(t *testing.T) {
-	all := parseStacks(`goroutine 7 [sync.Mutex.Lock, synctest bubble 7 labels:{"node": "0"}]:
+	all := parseStacks(`goroutine 7 [sync.Mutex.Lock, synctest bubble 7] {node: 0}:
 sync.(*Mutex).Lock(...)
 	/usr/local/go/src/sync/mutex.go:46
 distlabs/lab2-election.(*Coordinator).Request(0xc000116000, 0xc00012e000, 0xc000014250)
@@ -217,7 +217,7 @@ distlabs/labrpc.(*ClientEnd).Call(0xc000, {0x1, 0x2})
 distlabs/lab2-election.(*Client).send(0xc000118000, {0x1, 0x2})
 	/course/lab2-election/coordinator.go:124 +0x1
 
-goroutine 9 [sleep (durable), synctest bubble 7 labels:{"node": "0"}]:
+goroutine 9 [sleep (durable), synctest bubble 7] {node: 0}:
 time.Sleep(0x1)
 	/usr/local/go/src/runtime/time.go:300 +0x1
 distlabs/lab2-election.(*Coordinator).grantNext(0xc000116000)
@@ -254,7 +254,7 @@ func watched(stacks func() []goroutine, share float64) *watchdog {
 // running returns a goroutine of node 1 that runs in a method of an object, called by
 // the test or by the node itself.
 func running(id int, object string, byTest bool) goroutine {
-	text := fmt.Sprintf("goroutine %d [running, synctest bubble 7 labels:{\"node\": \"1\"}]:\n"+
+	text := fmt.Sprintf("goroutine %d [running, synctest bubble 7] {node: 1}:\n"+
 		"distlabs/lab3-chord.(*Node).fill(%s)\n\t/course/lab3-chord/node.go:50 +0x1\n", id, object)
 	if byTest {
 		text += "distlabs/lab3-chord/chordtest.(*Ring).set(0xc0001)\n\t/course/lab3-chord/chordtest/ring.go:9 +0x1\n"
@@ -465,7 +465,7 @@ distlabs/lab3-chord.(*Torrent).run(0x1)
 
 // blocked returns a goroutine of node 1 that waits in a function of the standard library.
 func blocked(id int, state, function string) goroutine {
-	return parseStacks(fmt.Sprintf("goroutine %d [%s, synctest bubble 7 labels:{\"node\": \"1\"}]:\n"+
+	return parseStacks(fmt.Sprintf("goroutine %d [%s, synctest bubble 7] {node: 1}:\n"+
 		"%s(0xc0001)\n\t/go/library.go:9 +0x1\n"+
 		"distlabs/lab3-chord.(*Node).fill(0xc0005)\n\t/course/lab3-chord/node.go:50 +0x1\n", id, state, function))[0]
 }

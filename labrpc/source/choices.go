@@ -29,8 +29,8 @@ var (
 	timerNames  = []string{"After", "AfterFunc", "NewTicker", "NewTimer", "Sleep", "Tick", "Ticker", "Timer"}
 	mapNames    = []string{"All", "Keys", "Values"}
 	randomNames = []string{
-		"ExpFloat64", "Float32", "Float64", "Int", "Int32", "Int32N", "Int64", "Int64N", "IntN", "NormFloat64", "Perm",
-		"Shuffle", "Uint", "Uint32", "Uint32N", "Uint64", "Uint64N", "UintN",
+		"ExpFloat64", "Float32", "Float64", "Int", "Int32", "Int32N", "Int64", "Int64N", "IntN", "N", "NormFloat64",
+		"Perm", "Shuffle", "Uint", "Uint32", "Uint32N", "Uint64", "Uint64N", "UintN",
 	}
 	randomV1Names = []string{
 		"ExpFloat64", "Float32", "Float64", "Int", "Int31", "Int31n", "Int63", "Int63n", "Intn", "NormFloat64", "Perm",
@@ -98,9 +98,6 @@ func (in *insertion) seedName(n *ast.SelectorExpr) {
 		in.replacePackage(n, fmt.Sprintf("%s.Rand(%d)", in.seeded(), in.place("rand")), "Int")
 	case path == "math/rand" && slices.Contains(randomV1Names, name):
 		in.replacePackage(n, fmt.Sprintf("%s.RandV1(%d)", in.seeded(), in.place("rand")), "Int")
-	case path == "math/rand/v2" && name == "N" && call != nil:
-		in.replacePackage(n, in.seeded(), "Int")
-		in.add(call.Lparen+1, fmt.Sprintf("%d, ", in.place("rand")))
 	case path == "maps" && slices.Contains(mapNames, name) && call != nil && !in.isSorted(call):
 		in.replacePackage(n, in.seeded(), "Keys[map[int]int]")
 		in.add(call.Lparen+1, fmt.Sprintf("%d, ", in.place("map")))

@@ -6,10 +6,8 @@ import (
 	"strings"
 )
 
-// The header is the first line of a goroutine's stack. Go 1.26 prints the labels inside the brackets. Go 1.27 prints
-// them behind, and with quotes only where they are necessary:
+// The header is the first line of a goroutine's stack. Its labels have quotes only where they are necessary:
 //
-//	goroutine 7 [chan receive (durable), 2 minutes, synctest bubble 1 labels:{"node": "2"}]:
 //	goroutine 7 [chan receive (durable), 2 minutes, synctest bubble 1] {node: 2}:
 //
 // The functions in this file run in students' goroutines. They do not use the packages regexp and fmt, whose shared
@@ -43,7 +41,7 @@ func ParseHeader(text string) (g Goroutine, ok bool) {
 	return g, true
 }
 
-// labelsMark precedes the labels in [Goroutine.Status], with every version of Go.
+// labelsMark precedes the labels in [Goroutine.Status].
 const labelsMark = " labels:{"
 
 // Self returns the calling goroutine without its frames. It returns false if its header cannot be read.

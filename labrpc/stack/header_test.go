@@ -9,12 +9,10 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// The headers of all supported versions of Go give the same goroutine.
 func TestParseHeader(t *testing.T) {
 	for _, line := range []string{
-		`goroutine 7 [chan receive (durable), synctest bubble 12 labels:{"node": "2"}]:`,
-		`goroutine 7 [chan receive (durable), 2 minutes, synctest bubble 12 labels:{"anode": "1", "node": "2"}]:`,
 		`goroutine 7 [chan receive (durable), synctest bubble 12] {node: 2}:`,
+		`goroutine 7 [chan receive (durable), 2 minutes, synctest bubble 12] {anode: 1, node: 2}:`,
 		`goroutine 7 gp=0x1 m=nil [chan receive (scan) (durable), synctest bubble 12] {"a b": "[c]", node: 2}:`,
 	} {
 		g, ok := ParseHeader(line + "\nmain.main()\n")
@@ -26,7 +24,7 @@ func TestParseHeader(t *testing.T) {
 		require.Empty(t, g.Label("other"), line)
 		require.False(t, g.Runs(), line)
 	}
-	for _, line := range []string{`goroutine 1 [running labels:{"a": "b"}]:`, `goroutine 1 [running] {a: b}:`} {
+	for _, line := range []string{`goroutine 1 [running]:`, `goroutine 1 [running] {a: b}:`} {
 		g, ok := ParseHeader(line)
 		require.True(t, ok && g.Runs(), line)
 		require.Empty(t, g.Bubble(), line)

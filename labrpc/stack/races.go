@@ -55,8 +55,8 @@ func (a Access) Line(isStudents, isCourses func(Frame) bool) Frame {
 // A Lookup is a map lookup whose line the race detector didn't report.
 //
 // The runtime tells the detector who called it. If one of its lookup functions calls another, it names itself, and the
-// function that contains the lookup is missing from the stack. This affects large values, and in Go 1.27 every lookup
-// with one result, including the one in m[k]++.
+// function that contains the lookup is missing from the stack. This affects large values, and every lookup with one
+// result, including the one in m[k]++.
 type Lookup struct {
 	Caller Frame // the innermost call in the student's code that led to the lookup; zero if there is none
 

@@ -239,7 +239,7 @@ func TestIngredients(t *testing.T) {
 		case "lab0-toy":
 			text = "package toy\n"
 		case ".":
-			text = "module toycourse\n\ngo 1.26.0\n\n// changed\n"
+			text = "module toycourse\n\ngo 1.27.0\n\n// changed\n"
 		}
 		intaketest.Write(t, course.Root, map[string]string{name: text})
 		now := of()

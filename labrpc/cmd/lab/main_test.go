@@ -84,7 +84,7 @@ type starter struct {
 
 func newStarter(t *testing.T) *starter {
 	s := &starter{t: t, root: t.TempDir()}
-	s.write("go.mod", "module distlabs\n\ngo 1.26\n")
+	s.write("go.mod", "module distlabs\n\ngo 1.27.0\n")
 	s.write("go.sum", "")
 	s.write("labgob/labgob.go", "package labgob\n")
 	s.write("labrpc/cmd/lab/main.go", read(t, "main.go"))

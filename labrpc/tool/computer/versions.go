@@ -9,13 +9,13 @@ import (
 )
 
 // Tested lists the versions with which CI runs all tests, the oldest first. CI reads them from this line.
-var Tested = []string{"go1.26.8", "go1.27.3"}
+var Tested = []string{"go1.27.5"}
 
 // Newest returns the newest tested version.
 func Newest() string { return Tested[len(Tested)-1] }
 
 // IsTested reports whether a version, as go env prints it, is a patch release of a tested one. A release candidate is
-// not, and neither is a Go with experiments ("go1.26.1-X:jsonv2").
+// not, and neither is a Go with experiments ("go1.27.1-X:simd").
 func IsTested(version string) bool {
 	return !strings.Contains(version, "X:") && slices.ContainsFunc(Tested, func(tested string) bool {
 		return strings.HasPrefix(version, tested[:strings.LastIndexByte(tested, '.')+1])

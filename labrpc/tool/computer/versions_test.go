@@ -8,10 +8,11 @@ import (
 
 func TestIsTested(t *testing.T) {
 	for version, tested := range map[string]bool{
-		"go1.26.0":                        true,
+		"go1.26.8":                        false,
+		"go1.27.0":                        true,
 		"go1.27.14":                       true,
-		"go1.26.5 (Red Hat 1.26.5-1.el9)": true,
-		"go1.26.1-X:jsonv2":               false,
+		"go1.27.5 (Red Hat 1.27.5-1.el9)": true,
+		"go1.27.1-X:simd":                 false,
 		"go1.27rc1":                       false,
 		"go1.270.1":                       false,
 		"go1.99.0":                        false,

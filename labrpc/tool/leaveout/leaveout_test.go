@@ -82,7 +82,7 @@ func TestSwitch(t *testing.T) {
 	files, all, err := Switch(source.New(map[string][]byte{"main.go": []byte(program), "names.go": []byte(names)}))
 	require.NoError(t, err)
 	dir := t.TempDir()
-	files["go.mod"] = []byte("module distlabs\n\ngo 1.26\n")
+	files["go.mod"] = []byte("module distlabs\n\ngo 1.27.0\n")
 	const used = "labrpc/switches"
 	require.NoError(t, os.MkdirAll(filepath.Join(dir, used), 0o755))
 	files[used+"/switches.go"], err = os.ReadFile("../../switches/switches.go")

@@ -12,7 +12,7 @@ import (
 
 // module contains a test that declares a program and a folder as the inputs of its child processes.
 var module = map[string]string{
-	"go.mod":              "module example\n\ngo 1.26\n",
+	"go.mod":              "module example\n\ngo 1.27.0\n",
 	"program/main.go":     "package main\n\nimport \"example/library\"\n\nfunc main() { print(library.Text) }\n",
 	"library/library.go":  "package library\n\nimport _ \"embed\"\n\n//go:embed page/text\nvar Text string\n",
 	"library/page/text":   "right",
