@@ -41,7 +41,14 @@ func FuncName(f *ast.FuncDecl) string {
 
 // Callee returns the declaration of the function or method that a call runs, or nil if it is not in the package.
 func (p *Package) Callee(call *ast.CallExpr) *ast.FuncDecl {
-	if name := Called(call); name != nil {
+	fun := ast.Unparen(call.Fun)
+	switch generic := fun.(type) {
+	case *ast.IndexExpr: // or an element of a variable, which has no declaration
+		fun = generic.X
+	case *ast.IndexListExpr:
+		fun = generic.X
+	}
+	if name := lastName(fun); name != nil {
 		return p.Declaration(name)
 	}
 	return nil
@@ -55,7 +62,12 @@ func Called(call *ast.CallExpr) *ast.Ident {
 			return id
 		}
 	}
-	switch f := fun.(type) {
+	return lastName(fun)
+}
+
+// lastName returns f for the expressions f and x.f, and otherwise nil.
+func lastName(e ast.Expr) *ast.Ident {
+	switch f := e.(type) {
 	case *ast.Ident:
 		return f
 	case *ast.SelectorExpr:

@@ -151,9 +151,9 @@ func (p *Package) MayWait(n ast.Node) bool {
 func (p *Package) mayWait(n ast.Node) (yes bool) {
 	p.inOrder(n, func(n ast.Node) bool {
 		if call, ok := n.(*ast.CallExpr); ok && !yes {
-			if Called(call) == nil && !p.Info.Types[call.Fun].IsType() {
-				yes = true // an unknown function
-			} else if fn := p.Callee(call); fn != nil && fn.Body != nil {
+			if fn := p.Callee(call); fn == nil {
+				yes = Called(call) == nil && !p.Info.Types[call.Fun].IsType() // an unknown function
+			} else if fn.Body != nil {
 				waits, known := p.pauses[fn]
 				if !known {
 					p.pauses[fn] = false // for recursive calls

@@ -56,6 +56,15 @@ func first[T any](a, b <-chan T) T {
 	}
 }
 
+func (l *log) addFirst[T any](a, b <-chan T) {
+	select {
+	case v := <-a:
+		l.add(v)
+	case v := <-b:
+		l.add(v)
+	}
+}
+
 func sum[K comparable](m map[K]int) (n int) {
 	for _, v := range m {
 		n += v
@@ -215,6 +224,11 @@ var fixed = []struct {
 		values := slices.Collect(maps.Values(m))
 		slices.Sort(values)
 		l.add(values, slices.Sorted(maps.Keys[table](m)), len(maps.Collect(maps.All(m))))
+	}},
+	{"7 0s", func(l *log) {
+		draw := dice.N[time.Duration]
+		l.addFirst[int](nil, ready(7))
+		l.add(draw(1))
 	}},
 	{"0 0s 0 [0]", func(l *log) {
 		draw := dice.Int64N
