@@ -107,6 +107,10 @@ var refusals = []refusal{
 			"so runs could not be reproduced from their seed; use hash/fnv",
 	},
 	{
+		packages: []string{"uuid", "github.com/google/uuid"},
+		why:      "uses a generator that all nodes would share; draw ids from env.Rand()",
+	},
+	{
 		packages: []string{"encoding/json/v2"},
 		why:      "writes maps in random order, so runs could not be reproduced from their seed; use encoding/json",
 	},

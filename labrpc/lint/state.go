@@ -295,10 +295,7 @@ func (k *checker) callState(e *ast.CallExpr) string {
 		}
 		return ""
 	}
-	fun := e.Fun
-	if i, ok := fun.(*ast.IndexExpr); ok { // f[T](…)
-		fun = i.X
-	}
+	fun := source.WithoutTypeArguments(e.Fun)
 	if path, name := k.Qualified(fun); path != "" {
 		if !isPure(path, name) {
 			return "contains the result of " + source.Text(fun) + ", which may hold state"

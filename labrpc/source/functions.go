@@ -41,17 +41,23 @@ func FuncName(f *ast.FuncDecl) string {
 
 // Callee returns the declaration of the function or method that a call runs, or nil if it is not in the package.
 func (p *Package) Callee(call *ast.CallExpr) *ast.FuncDecl {
-	fun := ast.Unparen(call.Fun)
-	switch generic := fun.(type) {
-	case *ast.IndexExpr: // or an element of a variable, which has no declaration
-		fun = generic.X
-	case *ast.IndexListExpr:
-		fun = generic.X
-	}
-	if name := lastName(fun); name != nil {
+	if name := lastName(WithoutTypeArguments(call.Fun)); name != nil {
 		return p.Declaration(name)
 	}
 	return nil
+}
+
+// WithoutTypeArguments returns f for the expressions f[T] and f[K, V]. It can't tell the first from an element of a
+// variable, for which it returns the variable.
+func WithoutTypeArguments(function ast.Expr) ast.Expr {
+	switch f := ast.Unparen(function).(type) {
+	case *ast.IndexExpr:
+		return f.X
+	case *ast.IndexListExpr:
+		return f.X
+	default:
+		return f
+	}
 }
 
 // Called returns the name of the function or method that is called, or nil if the call has another form.
