@@ -31,18 +31,14 @@ func ParseHeader(text string) (g Goroutine, ok bool) {
 	if inside, closes := strings.CutSuffix(status, "]"); closes {
 		g.Status = inside
 	} else if inside, labels, closes := strings.Cut(status, "] {"); closes {
-		g.Status = inside + labelsMark + labels
+		g.Status, g.labels = inside, strings.TrimSuffix(labels, "}")
 	} else {
 		return Goroutine{}, false
 	}
-	g.State, _, _ = strings.Cut(g.Status, labelsMark)
-	g.State, _, _ = strings.Cut(g.State, ",")
+	g.State, _, _ = strings.Cut(g.Status, ",")
 	g.State = strings.Replace(g.State, " (scan)", "", 1) // the garbage collector is reading its stack
 	return g, true
 }
-
-// labelsMark precedes the labels in [Goroutine.Status].
-const labelsMark = " labels:{"
 
 // Self returns the calling goroutine without its frames. It returns false if its header cannot be read.
 func Self() (Goroutine, bool) { return ParseHeader(Text(1 << 8)) }
@@ -55,8 +51,7 @@ func Text(size int) string {
 
 // Bubble returns the number of the goroutine's synctest bubble, or "" if it is in none.
 func (g Goroutine) Bubble() string {
-	status, _, _ := strings.Cut(g.Status, labelsMark)
-	_, rest, _ := strings.Cut(status, "synctest bubble ")
+	_, rest, _ := strings.Cut(g.Status, "synctest bubble ")
 	number, _, _ := strings.Cut(rest, ",")
 	return number
 }
@@ -64,8 +59,7 @@ func (g Goroutine) Bubble() string {
 // Label returns the value of a label that package pprof has set, or "". Neither key nor value may
 // contain punctuation. The runtime prints labels only with GODEBUG=tracebacklabels=1.
 func (g Goroutine) Label(key string) string {
-	_, labels, _ := strings.Cut(g.Status, labelsMark)
-	for label := range strings.SplitSeq(strings.TrimSuffix(labels, "}"), ", ") {
+	for label := range strings.SplitSeq(g.labels, ", ") {
 		name, value, _ := strings.Cut(label, ": ")
 		if strings.Trim(name, `"`) == key {
 			return strings.Trim(value, `"`)
