@@ -47,8 +47,8 @@ func (p *Package) Callee(call *ast.CallExpr) *ast.FuncDecl {
 	return nil
 }
 
-// WithoutTypeArguments returns f for the expressions f[T] and f[K, V]. It can't tell the first from an element of a
-// variable, for which it returns the variable.
+// WithoutTypeArguments returns f for the expressions f[T] and f[K, V]. An index such as handlers[i] looks the same,
+// so the result can also be a slice or a map.
 func WithoutTypeArguments(function ast.Expr) ast.Expr {
 	switch f := ast.Unparen(function).(type) {
 	case *ast.IndexExpr:
