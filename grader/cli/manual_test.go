@@ -65,7 +65,7 @@ var graderLine = regexp.MustCompile(`(?m)^(?:exec "\S*/|ExecStart=\S*/)?grader"?
 func TestThePageOnManyMachines(t *testing.T) {
 	page, err := os.ReadFile("../docs/many-machines.md")
 	require.NoError(t, err)
-	services, err := os.ReadFile("../docs/maintainers/worker-services.md")
+	services, err := os.ReadFile("../docs/reference/worker-services.md")
 	require.NoError(t, err)
 	t.Setenv(store.AddressVariable, "postgres://db/grades")
 	lines := graderLine.FindAllStringSubmatch(string(page)+string(services), -1)

@@ -13,7 +13,7 @@ import (
 	"distlabs/grader/review/record"
 )
 
-// testColumns are the headings of tests.csv. Scripts rely on docs/maintainers/columns.md, so add new columns at the end.
+// testColumns are the headings of tests.csv. Scripts rely on docs/reference/columns.md, so add new columns at the end.
 var testColumns = []string{
 	"student", "name", "sid", "login", "email", "canvas_id", "moodle_id", "moodle_folder", "section", "folder", "final",
 	"part", "attempted", "part_points", "part_max",

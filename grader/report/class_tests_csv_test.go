@@ -59,7 +59,7 @@ func TestRulesAndRunsInTheTableOfTests(t *testing.T) {
 
 // The page that scripts rely on lists exactly the columns of both files, in their order.
 func TestColumnsAreDocumented(t *testing.T) {
-	page, err := os.ReadFile("../docs/maintainers/columns.md")
+	page, err := os.ReadFile("../docs/reference/columns.md")
 	require.NoError(t, err)
 	documented := func(file string) (names []string) {
 		_, section, _ := strings.Cut(string(page), "\n## "+file+"\n")

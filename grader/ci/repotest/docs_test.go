@@ -26,11 +26,11 @@ func pagesIn(t *testing.T, dir string) []string {
 	return pages
 }
 
-// staffPages returns the paths of the READMEs, the instructor's manual and the maintainers' pages.
+// staffPages returns the paths of the READMEs, the instructor's manual, its reference and the maintainers' pages.
 func staffPages(t *testing.T) []string {
 	t.Helper()
 	readmes := []string{"README.md", "solutions/README.md"}
-	return slices.Concat(readmes, pagesIn(t, "grader/docs"), pagesIn(t, "grader/docs/maintainers"))
+	return slices.Concat(readmes, pagesIn(t, "grader/docs"), pagesIn(t, "grader/docs/*"))
 }
 
 // countWords counts the words in some pages. wc -w gives the same number, except that in some locales it skips symbols
@@ -50,7 +50,7 @@ func TestTheReadmeIsShort(t *testing.T) {
 	require.LessOrEqual(t, countWords(t, "README.md"), 1_350, "words in README.md")
 }
 
-// An instructor can read the whole manual in about an hour.
+// An instructor can read the whole manual in about an hour. The reference is for looking things up, so it doesn't count.
 func TestTheManualIsShort(t *testing.T) {
 	ci.Editorial(t)
 	enterRepository(t)
@@ -78,13 +78,13 @@ func TestTheGlossaryIsShort(t *testing.T) {
 	}
 }
 
-// The README links to the manual and to the maintainers' pages, and each of their first pages lists all the others.
+// The README links to the manual, the reference and the maintainers' pages, whose first pages list all the others.
 func TestEveryPageIsListed(t *testing.T) {
 	ci.Editorial(t)
 	enterRepository(t)
 	readme := runnertest.ReadText(t, "README.md")
 	require.Contains(t, readme, "](grader/docs/self-study.md)")
-	for _, dir := range []string{"grader/docs", "grader/docs/maintainers"} {
+	for _, dir := range []string{"grader/docs", "grader/docs/reference", "grader/docs/maintainers"} {
 		require.Contains(t, readme, "]("+dir+"/README.md)")
 		index := runnertest.ReadText(t, dir+"/README.md")
 		for _, page := range pagesIn(t, dir) {
