@@ -21,7 +21,7 @@ import (
 	"distlabs/grader/report/reporttest"
 	"distlabs/grader/runner"
 	"distlabs/grader/runner/runnertest"
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/result"
 	"distlabs/labrpc/tool/browsertest"
 	"distlabs/labrpc/trace"
 )
@@ -125,7 +125,7 @@ func madeUpFailures(t *testing.T, lab *marks.Lab) func(cause marks.Cause, rule, 
 	draw := func(w io.Writer) error { return trace.WriteHTML(w, run.Trace(), trace.HTMLOptions{}) }
 	diagram := filepath.Join(t.TempDir(), "trace.html")
 	require.NoError(t, disk.Create(diagram, draw))
-	short := filepath.Join(t.TempDir(), simtest.ShortFile)
+	short := filepath.Join(t.TempDir(), result.ShortFile)
 	require.NoError(t, disk.Create(short, draw))
 
 	return func(cause marks.Cause, rule, why string) marks.Failure {

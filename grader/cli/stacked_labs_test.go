@@ -17,7 +17,7 @@ import (
 	"distlabs/grader/report"
 	"distlabs/grader/runner"
 	"distlabs/grader/runner/runnertest"
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/result"
 )
 
 // till returns the lab of the toy course that builds on another.
@@ -85,7 +85,7 @@ func TestPagesOfASet(t *testing.T) {
 				ids[a.Val]++
 			case a.Key == "href" && strings.HasPrefix(a.Val, "traces/"):
 				require.FileExists(t, filepath.Join(at, a.Val))
-				if filepath.Base(a.Val) != simtest.ShortFile && !strings.HasSuffix(a.Val, "-code.html") {
+				if filepath.Base(a.Val) != result.ShortFile && !strings.HasSuffix(a.Val, "-code.html") {
 					traces[a.Val]++
 				}
 			}

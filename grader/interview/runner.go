@@ -13,7 +13,8 @@ import (
 	"distlabs/grader/internal/disk"
 	"distlabs/grader/marks"
 	"distlabs/grader/runner"
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/course"
+	"distlabs/labrpc/result"
 	"distlabs/labrpc/tool/leaveout"
 	"distlabs/labrpc/tool/testrun"
 )
@@ -43,7 +44,7 @@ func (r *searcher) Test(ctx context.Context, t testrun.Tests) (testrun.Record, e
 			left = append(left, marks.Run{
 				Test:      marks.Test{Name: name},
 				Number:    n,
-				RunConfig: marks.RunConfig{Seed: seed, Race: t.Race, Processors: simtest.Processors(t.Race)},
+				RunConfig: marks.RunConfig{Seed: seed, Race: t.Race, Processors: course.Processors(t.Race)},
 			})
 		}
 	}
@@ -64,7 +65,7 @@ func (r *searcher) Test(ctx context.Context, t testrun.Tests) (testrun.Record, e
 			if o.Verdict == marks.Broken {
 				return fmt.Errorf("could not get a verdict for %s: %s", o.Test, o.Failures[0].Text)
 			}
-			result := simtest.Result{Test: o.Test, Seed: o.Seed, Passed: o.Verdict == marks.Pass, Hash: o.Hash}
+			result := result.Result{Test: o.Test, Seed: o.Seed, Passed: o.Verdict == marks.Pass, Hash: o.Hash}
 			left = slices.DeleteFunc(left, func(other marks.Run) bool {
 				return other.Test.Name == run.Test.Name && other.Seed == run.Seed
 			})

@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"distlabs/grader/marks/markstest"
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/result"
 	"distlabs/labrpc/tool/why"
 )
 
@@ -57,7 +57,7 @@ func TestDrawnStatements(t *testing.T) {
 // An answer without enough time is not one that no failure was found.
 func TestTallyOfAnswers(t *testing.T) {
 	tally := tally{kinds: make(map[string]int)}
-	tally.add(&why.Answer{Kind: why.Safety, Failure: new(simtest.Failure)}, false)
+	tally.add(&why.Answer{Kind: why.Safety, Failure: new(result.Failure)}, false)
 	tally.add(&why.Answer{Kind: why.Nothing, Tried: why.Tried{Unfinished: 1}}, false)
 	tally.add(&why.Answer{Kind: why.Nothing}, false)
 	tally.add(&why.Answer{Kind: why.Nothing}, true)

@@ -31,7 +31,7 @@ import (
 	"distlabs/lab5-kvraft/kvtest"
 	"distlabs/lab5-kvraft/txntest"
 	"distlabs/labrpc/linear"
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/order"
 	"distlabs/labrpc/tool/testrun"
 	"distlabs/labrpc/trace"
 )
@@ -246,8 +246,8 @@ func (m *measurement) measure(mutant recipe.Mutant, bin *runner.Binary, seed uin
 	}
 	m.runTests(&c, bin, tests, seed)
 	if c.test != "" {
-		_, without := m.ask(bin, c.test, simtest.Request{Seed: c.seed, Script: true})
-		short, with := m.ask(bin, c.test, simtest.Request{Seed: c.seed, Script: true, Shrink: simtest.ShortBudget})
+		_, without := m.ask(bin, c.test, order.Request{Seed: c.seed, Script: true})
+		short, with := m.ask(bin, c.test, order.Request{Seed: c.seed, Script: true, Shrink: order.ShortBudget})
 		if c.short = short; short.Failure != nil {
 			c.shorten = with - without
 		}
@@ -269,7 +269,7 @@ func (m *measurement) canExplore(bin *runner.Binary, test string) bool {
 	if !ok {
 		p := m.process(bin, test)
 		defer p.Stop()
-		_, err := p.Ask(simtest.Request{})
+		_, err := p.Ask(order.Request{})
 		can = err == nil
 		m.explorable[test] = can
 	}
@@ -282,7 +282,7 @@ func (m *measurement) process(bin *runner.Binary, test string) *testrun.Process 
 
 // ask returns the answer of a new process and its processor time. On a busy machine, the process
 // may be stopped before it has an answer.
-func (m *measurement) ask(bin *runner.Binary, test string, q simtest.Request) (testrun.Response, time.Duration) {
+func (m *measurement) ask(bin *runner.Binary, test string, q order.Request) (testrun.Response, time.Duration) {
 	before := processorTime(m.t)
 	p := m.process(bin, test)
 	a, err := p.Ask(q)

@@ -16,7 +16,8 @@ import (
 	"distlabs/grader/marks"
 	"distlabs/grader/runner"
 	"distlabs/grader/runner/runnertest"
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/order"
+	"distlabs/labrpc/result"
 	"distlabs/labrpc/tool/testrun"
 )
 
@@ -57,8 +58,8 @@ func TestCostlyExploringPassesTheReference(t *testing.T) {
 					continue
 				}
 				p := &testrun.Process{Lab: lab.Dir, Test: test.Name, Binary: binary, Dir: course.Path(lab.Dir)}
-				searchPasses(t, p, simtest.Request{Seed: 1, Runs: *exploreRuns})
-				searchPasses(t, p, simtest.Request{Seed: 1, Runs: *exploreRuns / 5, Pauses: true})
+				searchPasses(t, p, order.Request{Seed: 1, Runs: *exploreRuns})
+				searchPasses(t, p, order.Request{Seed: 1, Runs: *exploreRuns / 5, Pauses: true})
 				p.Stop()
 			}
 		})
@@ -66,14 +67,14 @@ func TestCostlyExploringPassesTheReference(t *testing.T) {
 }
 
 // searchPasses checks that none of a request's runs fails, unless the test's nodes can't follow schedules.
-func searchPasses(t *testing.T, p *testrun.Process, q simtest.Request) {
+func searchPasses(t *testing.T, p *testrun.Process, q order.Request) {
 	a, err := p.Ask(q)
 	if errors.Is(err, testrun.ErrUnsupported) {
 		return
 	}
 	assert.NoError(t, err, p.Test)
 	assert.Empty(t, a.Crash, p.Test)
-	if f := a.Failure; f != nil && f.Cause != simtest.Undecided {
+	if f := a.Failure; f != nil && f.Cause != result.Undecided {
 		t.Errorf("%s, seed %d: %s: %s", p.Test, a.Seed, f.Rule, f.Text)
 	}
 }
@@ -131,7 +132,7 @@ func TestCostlyExploringFindsMutants(t *testing.T) {
 				defer p.Stop()
 				var found, short testrun.Response
 				for try := 0; try == 0 || try < 3 && len(short.Steps) > tc.most; try++ {
-					q := simtest.Request{Seed: found.Seed + 1, Runs: 300}
+					q := order.Request{Seed: found.Seed + 1, Runs: 300}
 					if slices.Contains(scripted, m.Name) {
 						q.Runs = 0
 						q.Script = true
@@ -140,7 +141,7 @@ func TestCostlyExploringFindsMutants(t *testing.T) {
 					require.NoError(t, err)
 					require.NotNil(t, found.Failure, "no schedule of %d has failed", found.Runs)
 					require.Equal(t, tc.rule, found.Failure.Rule)
-					short, err = p.Ask(simtest.Request{Seed: found.Seed, Steps: found.Steps, Shrink: 200_000})
+					short, err = p.Ask(order.Request{Seed: found.Seed, Steps: found.Steps, Shrink: 200_000})
 					require.NoError(t, err)
 					require.Equal(t, tc.rule, short.Failure.Rule)
 					require.Equal(t, short.Repeated, short.Failed, "the short schedule fails each time")
@@ -154,7 +155,7 @@ func TestCostlyExploringFindsMutants(t *testing.T) {
 
 // checkVariables checks that a short run also fails if it is watched, and then shows lines of this lab only.
 func checkVariables(t *testing.T, p *testrun.Process, course *runner.Course, lab *marks.Lab, short testrun.Response) {
-	watched, err := p.Ask(simtest.Request{Seed: short.Seed, Steps: short.Steps, Watch: true, Film: true})
+	watched, err := p.Ask(order.Request{Seed: short.Seed, Steps: short.Steps, Watch: true, Film: true})
 	require.NoError(t, err)
 	require.NotNil(t, watched.Failure)
 	require.Equal(t, short.Failure.Rule, watched.Failure.Rule)

@@ -13,12 +13,12 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"distlabs/labrpc/explore"
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/order"
 )
 
 // A lessonRun is a run of the schedule of a lesson. Moment k follows the step k-1.
 type lessonRun struct {
-	simtest.Reply
+	order.Reply
 	names   []string
 	moments [][]stopNode
 }
@@ -51,7 +51,7 @@ type stopNode struct {
 	States map[string]string `json:"states,omitempty"`
 }
 
-func lessonRunOf(reply simtest.Reply) *lessonRun {
+func lessonRunOf(reply order.Reply) *lessonRun {
 	r := &lessonRun{Reply: reply}
 	for _, n := range reply.Nodes {
 		r.names = append(r.names, n.Name)
@@ -209,8 +209,8 @@ func (r *lessonRun) String() string {
 func TestFactsFindTheirMoment(t *testing.T) {
 	held := map[int][]explore.State{1: {{Key: "lock", Value: "held"}}}
 	grant := explore.Step{Kind: explore.Deliver, From: 0, To: 1, Summary: "GRANT 12"}
-	run := lessonRunOf(simtest.Reply{
-		Nodes: make([]simtest.NodeState, 3),
+	run := lessonRunOf(order.Reply{
+		Nodes: make([]order.NodeState, 3),
 		Steps: []explore.Step{{Kind: explore.Act, From: 2, To: 2}, grant},
 		Film: &explore.Film{
 			Moments: []explore.Moment{{}, {Down: []int{2}}, {Down: []int{2}, States: held}},

@@ -15,7 +15,7 @@ import (
 	"distlabs/grader/runner"
 	"distlabs/grader/runner/runnertest"
 	labcourse "distlabs/labrpc/course"
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/result"
 	"distlabs/labrpc/tool/testrun"
 )
 
@@ -47,7 +47,7 @@ func TestCostlyStudentsFindMutants(t *testing.T) {
 			for _, m := range mutants {
 				t.Run(m.Name, func(t *testing.T) {
 					// Without the detector, a data race shows only if two processors happen to be free.
-					bin := binaryOf(t, m.Name, m.Breaks == simtest.DataRace)
+					bin := binaryOf(t, m.Name, m.Breaks == result.DataRace)
 					switch found := foundBy(t, lab, bin, public, m).text; {
 					case found == "" && !isHiddenOnly(m):
 						t.Error(`the students' tests pass; extend one of them, or add a line "hidden-only: REASON"`)

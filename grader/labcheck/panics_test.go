@@ -12,7 +12,7 @@ import (
 	"distlabs/grader/intake"
 	"distlabs/grader/marks"
 	"distlabs/grader/runner/runnertest"
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/result"
 	"distlabs/labrpc/stack"
 )
 
@@ -69,8 +69,8 @@ func TestAdviceAboutPanics(t *testing.T) {
 	require.NoError(t, err)
 
 	for place, want := range map[string]struct{ rule, message string }{
-		"method":    {simtest.BodyPanic, "panic: close of closed channel"},
-		"handler":   {simtest.HandlerPanic, "panic: close of closed channel"},
+		"method":    {result.BodyPanic, "panic: close of closed channel"},
+		"handler":   {result.HandlerPanic, "panic: close of closed channel"},
 		"goroutine": {stack.Panic, "panic: close of closed channel"},
 		"mutex":     {stack.Panic, "fatal error: sync: unlock of unlocked mutex"},
 	} {

@@ -16,7 +16,8 @@ import (
 	"distlabs/grader/runner"
 	"distlabs/grader/runner/runnertest"
 	"distlabs/labrpc/explore"
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/order"
+	"distlabs/labrpc/result"
 	"distlabs/labrpc/tool/testrun"
 )
 
@@ -59,12 +60,12 @@ func pausesFind(t *testing.T, lab *marks.Lab, m recipe.Mutant, bin *runner.Binar
 		if found.Failure == nil {
 			continue
 		}
-		short, err := p.Ask(simtest.Request{
+		short, err := p.Ask(order.Request{
 			Seed:   found.Seed,
 			Steps:  found.Steps,
 			Script: q.Pauses,
 			Pauses: q.Pauses,
-			Shrink: simtest.ShortBudget,
+			Shrink: order.ShortBudget,
 		})
 		require.NoError(t, err)
 		if hasPause(short.Steps) || len(short.Stops) > 0 {
@@ -89,7 +90,7 @@ func TestCostlyPausesCostNoPoints(t *testing.T) {
 	files, err := r.Apply(reference)
 	require.NoError(t, err)
 	notes := notesOfSchedules(t, lab, files, "TestRandomSchedules", 100)
-	require.True(t, slices.ContainsFunc(notes, func(n simtest.Note) bool {
+	require.True(t, slices.ContainsFunc(notes, func(n result.Note) bool {
 		return n.Rule == "OneVotePerTerm" && strings.Contains(n.Text, "the goroutine of RequestVote stopped")
 	}))
 }
@@ -134,14 +135,14 @@ func TestCostlyGeneratedPausesFindMutants(t *testing.T) {
 		files, err := r.Apply(reference)
 		require.NoError(t, err)
 		notes := notesOfSchedules(t, lab, files, "TestRandomSchedules4A", 20)
-		require.True(t, slices.ContainsFunc(notes, func(n simtest.Note) bool {
+		require.True(t, slices.ContainsFunc(notes, func(n result.Note) bool {
 			return strings.Contains(n.Text, "TestFurtherGeneratedWithPauses4A")
 		}), notes)
 	})
 }
 
 // notesOfSchedules grades a program by the tests whose names begin with prefix. All runs must pass.
-func notesOfSchedules(t *testing.T, lab *marks.Lab, files map[string][]byte, prefix string, runs int) (notes []simtest.Note) {
+func notesOfSchedules(t *testing.T, lab *marks.Lab, files map[string][]byte, prefix string, runs int) (notes []result.Note) {
 	course := theCourse(t)
 	suite, err := course.Build(lab.Plain(), intake.Of("solution", files), lab.Hidden(), t.TempDir())
 	require.NoError(t, err)

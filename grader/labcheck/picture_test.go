@@ -18,6 +18,8 @@ import (
 	"distlabs/grader/marks"
 	"distlabs/grader/runner/runnertest"
 	"distlabs/labrpc/explore"
+	"distlabs/labrpc/order"
+	"distlabs/labrpc/result"
 	"distlabs/labrpc/simtest"
 	"distlabs/labrpc/tool/browsertest"
 	"distlabs/labrpc/tool/testrun"
@@ -132,17 +134,17 @@ func TestCostlyThePictureOfAViolationHasTheLastStates(t *testing.T) {
 				mutant := mutants[slices.IndexFunc(mutants, func(x recipe.Mutant) bool { return x.Name == m[0] })]
 				p := &testrun.Process{Lab: lab.Dir, Test: s.Test, Binary: binary(mutant).Path, Dir: course.Path(lab.Dir)}
 				defer p.Stop()
-				failed, err := p.Ask(simtest.Request{Seed: 1, Steps: s.Steps, Watch: true})
+				failed, err := p.Ask(order.Request{Seed: 1, Steps: s.Steps, Watch: true})
 				require.NoError(t, err)
 				require.NotNil(t, failed.Failure)
 				diagram, err := p.Diagram()
 				require.NoError(t, err)
-				file := filepath.Join(t.TempDir(), simtest.ShortFile)
+				file := filepath.Join(t.TempDir(), result.ShortFile)
 				require.NoError(t, os.WriteFile(file, diagram, 0o666))
 
 				// Without checkers, the same steps run to their end, and show the states that only the test can see.
 				steps := append(failed.Steps, explore.Step{Kind: explore.Wait, At: failed.Failure.At})
-				whole, err := p.Ask(simtest.Request{Seed: 1, Steps: steps, Unchecked: true})
+				whole, err := p.Ask(order.Request{Seed: 1, Steps: steps, Unchecked: true})
 				require.NoError(t, err)
 				nodes, err := json.Marshal(whole.Nodes)
 				require.NoError(t, err)

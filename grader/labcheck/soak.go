@@ -21,7 +21,7 @@ import (
 	"distlabs/grader/marks"
 	"distlabs/grader/report"
 	"distlabs/grader/runner"
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/result"
 )
 
 // A Soak runs a lab's hidden suite on a correct solution with thousands of seeds. It stores its
@@ -118,7 +118,7 @@ func (s *Soak) soakTest(ctx context.Context, test marks.Test, slots runner.Slots
 				f := together.Failures[0]
 				text = f.Rule + ": " + f.Text + " (after other runs in the same process; it passes on its own)"
 			}
-			steps += o.Counts[simtest.GeneratedSteps]
+			steps += o.Counts[result.GeneratedSteps]
 			if text != "" {
 				failed = append(failed, report.SoakFail{
 					Test:       run.Test.Name,

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"distlabs/grader/marks"
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/result"
 )
 
 // strictly returns the outcomes of a correct program, in which the failures that a grading ignores count too. They cost
@@ -40,5 +40,5 @@ func dependsOnComputer(f marks.Failure) bool {
 	case marks.CauseTimeout, marks.CauseMemory, marks.CauseDisk:
 		return true
 	}
-	return f.Cause.Ours() || f.Rule == simtest.RealBudget
+	return f.Cause.Ours() || f.Rule == result.RealBudget
 }

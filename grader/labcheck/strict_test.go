@@ -6,7 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"distlabs/grader/marks"
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/result"
 )
 
 func TestIgnoredFailuresOfACorrectProgramCount(t *testing.T) {
@@ -19,8 +19,8 @@ func TestIgnoredFailuresOfACorrectProgramCount(t *testing.T) {
 		{marks.Failure{Cause: marks.CausePanic}, marks.Fail},
 		{marks.Failure{Cause: marks.CauseStalled}, marks.Fail},
 		{marks.Failure{Cause: marks.CauseLeak}, marks.Fail},
-		{marks.Failure{Cause: marks.CauseBudget, Rule: simtest.VirtualBudget}, marks.Fail},
-		{marks.Failure{Cause: marks.CauseBudget, Rule: simtest.RealBudget}, marks.Pass},
+		{marks.Failure{Cause: marks.CauseBudget, Rule: result.VirtualBudget}, marks.Fail},
+		{marks.Failure{Cause: marks.CauseBudget, Rule: result.RealBudget}, marks.Pass},
 		{marks.Failure{Cause: marks.CauseTimeout}, marks.Pass},
 		{marks.Failure{Cause: marks.CauseMemory}, marks.Pass},
 		{marks.Failure{Cause: marks.CauseUndecided}, marks.Pass},

@@ -10,7 +10,7 @@ import (
 	"distlabs/grader/labcheck/recipe"
 	"distlabs/grader/marks"
 	"distlabs/grader/runner/runnertest"
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/order"
 	"distlabs/labrpc/tool/testrun"
 )
 
@@ -42,7 +42,7 @@ func TestCostlyTransactionsGetShortRuns(t *testing.T) {
 			bin := binary(m)
 			p := &testrun.Process{Lab: lab.Dir, Test: cases[m.Name].test, Seed: 1, Binary: bin.Path, Dir: bin.Dir}
 			defer p.Stop()
-			short, err := p.Ask(simtest.Request{Seed: 1, Script: true, Shrink: simtest.ShortBudget})
+			short, err := p.Ask(order.Request{Seed: 1, Script: true, Shrink: order.ShortBudget})
 			require.NoError(t, err)
 			story := strings.Join(short.Story, "\n")
 			require.True(t, short.IsShort(), story)

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"time"
 
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/course"
 )
 
 // A Plan defines how often tests are run.
@@ -47,7 +47,7 @@ func (p Plan) Config(lab *Lab, test Test, run int) RunConfig {
 	config := RunConfig{Seed: seedOf(p.Salt, lab.Dir, test.Name, run), Processors: 1}
 	if lab.Mix.isRace(test, run, runs) {
 		config.Race = true
-		config.Processors = simtest.Processors(true)
+		config.Processors = course.Processors(true)
 		config.RealTime = test.RealTime && run > 0 && run == runs-1
 	}
 	return config

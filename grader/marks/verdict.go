@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"distlabs/grader/sandbox"
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/result"
 )
 
 // A Verdict is the result of a test for a submission.
@@ -45,29 +45,29 @@ func (v *Verdict) UnmarshalText(text []byte) error {
 
 // A Cause is a kind of failure. A test process reports the first nine, and the grader
 // finds the others.
-type Cause = simtest.Cause
+type Cause = result.Cause
 
 const (
-	CauseViolation = simtest.Violation // a rule of the lab was broken
-	CauseStalled   = simtest.Stalled   // virtual time stopped
-	CauseBudget    = simtest.Budget    // the run took too much virtual time, real time or events
-	CausePanic     = simtest.Panicked  // in a handler, or in a goroutine, which ended the process
-	CauseMisuse    = simtest.Misuse    // the simulated network was used wrongly
-	CauseLeak      = simtest.Leaked    // goroutines were still running, in a lab that forbids it
-	CauseAssert    = simtest.Asserted  // an assertion of the test failed
-	CauseRace      = simtest.Raced     // the race detector reported a race
-	CauseUndecided = simtest.Undecided // the test could not decide; always with the verdict Broken
+	CauseViolation = result.Violation // a rule of the lab was broken
+	CauseStalled   = result.Stalled   // virtual time stopped
+	CauseBudget    = result.Budget    // the run took too much virtual time, real time or events
+	CausePanic     = result.Panicked  // in a handler, or in a goroutine, which ended the process
+	CauseMisuse    = result.Misuse    // the simulated network was used wrongly
+	CauseLeak      = result.Leaked    // goroutines were still running, in a lab that forbids it
+	CauseAssert    = result.Asserted  // an assertion of the test failed
+	CauseRace      = result.Raced     // the race detector reported a race
+	CauseUndecided = result.Undecided // the test could not decide; always with the verdict Broken
 
 	CauseTimeout Cause = sandbox.Timeout // killed at the limit of real time
 	CauseMemory  Cause = sandbox.Memory  // killed at the limit of memory
 	CauseDisk    Cause = sandbox.Disk    // killed because of the files that it wrote
 
-	CauseExit    Cause = "exit"          // the process ended before its test
-	CauseTamper  Cause = "tamper"        // the report of the process contradicts itself
-	CauseCompile Cause = "compile"       // the submission does not compile
-	CauseLint          = simtest.Refused // the source code breaks a rule of all labs
-	CauseIngest  Cause = "ingest"        // the submission cannot be read, or contains no files of the lab
-	CauseGrader        = simtest.Grader  // an error of the grader or the course; always with the verdict Broken
+	CauseExit    Cause = "exit"         // the process ended before its test
+	CauseTamper  Cause = "tamper"       // the report of the process contradicts itself
+	CauseCompile Cause = "compile"      // the submission does not compile
+	CauseLint          = result.Refused // the source code breaks a rule of all labs
+	CauseIngest  Cause = "ingest"       // the submission cannot be read, or contains no files of the lab
+	CauseGrader        = result.Grader  // an error of the grader or the course; always with the verdict Broken
 )
 
 // hopelessCause reports whether a run that failed in this way took long and would probably fail in
@@ -81,7 +81,7 @@ func hopelessCause(c Cause) bool {
 }
 
 // A Failure is one failure of one run. In the grader, it refers to its files by their paths, not only their names.
-type Failure = simtest.Failure
+type Failure = result.Failure
 
 // An Outcome is the result of one run of one test.
 type Outcome struct {
@@ -192,4 +192,4 @@ func (t *Rejection) IsKind(kind RejectionKind) bool { return t != nil && t.Kind 
 func (t *Rejection) Error() string { return t.Text }
 
 // A Note reports something that the student should know, and that costs no points.
-type Note = simtest.Note
+type Note = result.Note

@@ -6,7 +6,7 @@ import (
 
 	"distlabs/grader/internal/format"
 	"distlabs/grader/marks"
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/result"
 )
 
 // withNotesOnce returns a copy of a result in which each note appears only at the first test that reported it. The note
@@ -56,7 +56,7 @@ func firstNotes(notes []marks.NotesCount, tests map[marks.Note]int) (first []mar
 
 // noteKey returns the same value for notes that repeat each other. The texts about goroutines differ in their numbers.
 func noteKey(n marks.Note) marks.Note {
-	if n.Rule == simtest.LeakedGoroutines {
+	if n.Rule == result.LeakedGoroutines {
 		n.Text = ""
 	}
 	return n

@@ -6,7 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"distlabs/grader/marks"
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/result"
 )
 
 func TestNotesAreShownOnce(t *testing.T) {
@@ -25,9 +25,9 @@ func TestNotesAreShownOnce(t *testing.T) {
 		return texts
 	}
 	g := &marks.Grade{Parts: []marks.PartScore{
-		part(simtest.LeakedGoroutines, "three", "five"),
+		part(result.LeakedGoroutines, "three", "five"),
 		part("Other", "a", "b", "a"),
-		part(simtest.LeakedGoroutines, "seven"),
+		part(result.LeakedGoroutines, "seven"),
 	}}
 	require.Equal(t, []string{"three (also in 2 other tests)", "a (also in 1 other test)", "b"}, textsOf(withNotesOnce(g)))
 	require.Equal(t, []string{"three", "five", "a", "b", "a", "seven"}, textsOf(g), "the result stays as it was")

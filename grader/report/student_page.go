@@ -14,7 +14,7 @@ import (
 	"distlabs/grader/internal/format"
 	"distlabs/grader/marks"
 	"distlabs/grader/review"
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/result"
 )
 
 // A gradePage is the page of a student.
@@ -100,7 +100,7 @@ func (p *gradePage) Excerpts(d *diagram) []excerpt {
 }
 
 // isShort reports whether a file of a failure is the diagram of a short run.
-func isShort(file string) bool { return path.Base(file) == simtest.ShortFile }
+func isShort(file string) bool { return path.Base(file) == result.ShortFile }
 
 // Code returns the page with the student's code, at the first place that a failure names, or "".
 func (p *gradePage) Code(e marks.Evidence) string {

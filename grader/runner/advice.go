@@ -4,17 +4,17 @@ import (
 	"slices"
 
 	"distlabs/grader/marks"
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/result"
 )
 
 // endedInAdvice reports whether a test passed, and its process then ended during the advisory runs, whose
 // failures cost no points. See [simtest.Advise].
 func (p *Ending) endedInAdvice() bool {
-	failed := func(r *simtest.Result) bool { return !r.Passed }
+	failed := func(r *result.Result) bool { return !r.Passed }
 	if p.Forged != "" || p.Statement.Ended || len(p.Records) == 0 || slices.ContainsFunc(p.Records, failed) {
 		return false
 	}
-	return p.Records[len(p.Records)-1].Counts[simtest.AdviceFollows] > 0
+	return p.Records[len(p.Records)-1].Counts[result.AdviceFollows] > 0
 }
 
 // checkAdvice returns the outcome of a run that ended during the advisory runs. The run passes, and a panic
@@ -30,7 +30,7 @@ func (c *Course) checkAdvice(run marks.Run, lab *marks.Lab, p *Ending) marks.Out
 		for _, line := range f.Detail {
 			text += "; " + line
 		}
-		o.Notes = append(o.Notes, simtest.Note{Rule: f.Rule, Text: text})
+		o.Notes = append(o.Notes, result.Note{Rule: f.Rule, Text: text})
 	}
 	return o
 }

@@ -7,7 +7,7 @@ import (
 
 	"distlabs/grader/marks"
 	"distlabs/grader/sandbox"
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/result"
 )
 
 // A process that ends costs no points only if it ends in the runs of simtest.Advise, and nothing has failed before.
@@ -18,10 +18,10 @@ func TestEndingInAdvice(t *testing.T) {
 			course.Path("lab0-toy/counter.go") + ":31 +0x1\n",
 		Exit: exitPanic,
 	}
-	passed := &simtest.Result{Passed: true}
-	failed := &simtest.Result{Failure: &marks.Failure{Cause: marks.CauseViolation, Rule: "Counts"}}
-	advice := &simtest.Result{Passed: true, Counts: map[string]int64{simtest.AdviceFollows: 1}}
-	check := func(p sandbox.Process, records ...*simtest.Result) marks.Outcome {
+	passed := &result.Result{Passed: true}
+	failed := &result.Result{Failure: &marks.Failure{Cause: marks.CauseViolation, Rule: "Counts"}}
+	advice := &result.Result{Passed: true, Counts: map[string]int64{result.AdviceFollows: 1}}
+	check := func(p sandbox.Process, records ...*result.Result) marks.Outcome {
 		return course.Check(testX, &course.Labs[0], reporting(p, records))
 	}
 

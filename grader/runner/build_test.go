@@ -9,7 +9,7 @@ import (
 
 	"distlabs/grader/intake"
 	"distlabs/grader/marks"
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/result"
 )
 
 // If a submission uses a function that the grader's version of Go does not have, the message names this version.
@@ -64,7 +64,7 @@ func TestFallbackOfTheRewriting(t *testing.T) {
 		o, err := course.RunOnce(t.Context(), bin, marks.Test{Name: "TestLamportRules1C"}, marks.RunConfig{Seed: 1, Processors: 1})
 		require.NoError(t, err)
 		require.Equal(t, marks.Pass, o.Verdict, o.Failures)
-		noted := slices.ContainsFunc(o.Notes, func(n marks.Note) bool { return n.Rule == simtest.NoPauses })
+		noted := slices.ContainsFunc(o.Notes, func(n marks.Note) bool { return n.Rule == result.NoPauses })
 		require.Equal(t, c.note, noted, c.name)
 	}
 }

@@ -11,13 +11,13 @@ import (
 	"distlabs/grader/marks"
 	"distlabs/grader/sandbox"
 	"distlabs/labrpc/attest"
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/result"
 )
 
 var testX = marks.Run{Test: marks.Test{Name: "TestX"}}
 
 // reporting returns the ending of a process whose statement agrees with what it printed.
-func reporting(p sandbox.Process, records []*simtest.Result) *Ending {
+func reporting(p sandbox.Process, records []*result.Result) *Ending {
 	said := attest.Statement{Started: true}
 	if strings.HasSuffix(p.Stdout, "PASS\n") || strings.HasSuffix(p.Stdout, "FAIL\n") {
 		said.Ended, said.Status = true, min(p.Exit, exitFail)
@@ -53,10 +53,10 @@ func TestCheck(t *testing.T) {
 		passed = "=== RUN   TestX\n--- PASS: TestX (0.00s)\nPASS\n"
 		failed = "=== RUN   TestX\n    x_test.go:7: no\n--- FAIL: TestX (0.00s)\nFAIL\n"
 	)
-	record := func(cause marks.Cause, rule string) []*simtest.Result {
-		return []*simtest.Result{{Failure: &marks.Failure{Cause: cause, Rule: rule, Text: "a sentence"}}}
+	record := func(cause marks.Cause, rule string) []*result.Result {
+		return []*result.Result{{Failure: &marks.Failure{Cause: cause, Rule: rule, Text: "a sentence"}}}
 	}
-	good := []*simtest.Result{{Passed: true}}
+	good := []*result.Result{{Passed: true}}
 
 	// Reports of the race detector.
 	race := func(file string) string {
@@ -107,7 +107,7 @@ func TestCheck(t *testing.T) {
 	for _, tc := range []struct {
 		name    string
 		p       sandbox.Process
-		records []*simtest.Result
+		records []*result.Result
 		want    marks.Verdict
 		cause   marks.Cause
 		says    string
@@ -423,7 +423,7 @@ func TestCheck(t *testing.T) {
 		{
 			name:    "a record that says nothing",
 			p:       sandbox.Process{Stdout: failed, Exit: 1},
-			records: []*simtest.Result{{}},
+			records: []*result.Result{{}},
 			want:    marks.Broken, cause: marks.CauseGrader, says: "without recording a reason",
 		},
 	} {

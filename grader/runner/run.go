@@ -16,6 +16,7 @@ import (
 	"distlabs/grader/runner/machine"
 	"distlabs/grader/sandbox"
 	"distlabs/labrpc/attest"
+	"distlabs/labrpc/result"
 	"distlabs/labrpc/simtest"
 	"distlabs/labrpc/stack"
 )
@@ -23,10 +24,10 @@ import (
 // An Ending describes how a test process ended and what it reported.
 type Ending struct {
 	sandbox.Process
-	Statement attest.Statement  // the results that the process reported over its pipe
-	Forged    string            // why the statement cannot be trusted, or ""
-	Records   []*simtest.Result // decoded from Statement
-	Lacked    string            // describes a resource that the run needed and this computer lacks, or is ""
+	Statement attest.Statement // the results that the process reported over its pipe
+	Forged    string           // why the statement cannot be trusted, or ""
+	Records   []*result.Result // decoded from Statement
+	Lacked    string           // describes a resource that the run needed and this computer lacks, or is ""
 
 	binary string // the path of the program
 }

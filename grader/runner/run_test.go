@@ -13,7 +13,7 @@ import (
 	"distlabs/grader/runner/machine"
 	"distlabs/grader/sandbox"
 	"distlabs/labrpc/attest"
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/result"
 )
 
 // suiteOf builds the hidden suite of the first lab with the reference, in which one file can be
@@ -150,11 +150,11 @@ func TestRunsAfterADataRace(t *testing.T) {
 	course := toyCourse(t)
 	row := runsOf(marks.RunConfig{Race: true, Processors: 2},
 		"TestCountsUp0A", "TestGreets0B", "TestCountsUp0A", "TestGreets0B")
-	race := marks.Failure{Cause: marks.CauseRace, Rule: simtest.DataRace}
-	var records []*simtest.Result
+	race := marks.Failure{Cause: marks.CauseRace, Rule: result.DataRace}
+	var records []*result.Result
 	for i := range row {
 		row[i].Lost = []marks.Failure{race}
-		records = append(records, &simtest.Result{Test: row[i].Test.Name, Seed: row[i].Seed, Failure: &race})
+		records = append(records, &result.Result{Test: row[i].Test.Name, Seed: row[i].Seed, Failure: &race})
 	}
 	records[1].Failure, records[1].Passed = nil, true
 	stderr := "panic: no\n\ngoroutine 7 [running]:\n" +
@@ -259,18 +259,18 @@ func TestARunNeedsMoreThanTheComputerHas(t *testing.T) {
 func TestAStalledRunIsMadeOnce(t *testing.T) {
 	course := toyCourse(t)
 	row := runsOf(marks.RunConfig{Processors: 1}, "TestGreets0B", "TestCountsUp0A")
-	fails := func(r marks.Run, cause marks.Cause) *simtest.Result {
-		failure := &marks.Failure{Cause: cause, Rule: simtest.BusyLoop}
-		return &simtest.Result{Test: r.Test.Name, Seed: r.Seed, Failure: failure}
+	fails := func(r marks.Run, cause marks.Cause) *result.Result {
+		failure := &marks.Failure{Cause: cause, Rule: result.BusyLoop}
+		return &result.Result{Test: r.Test.Name, Seed: r.Seed, Failure: failure}
 	}
-	passes := &simtest.Result{Test: row[0].Test.Name, Seed: row[0].Seed, Passed: true}
+	passes := &result.Result{Test: row[0].Test.Name, Seed: row[0].Seed, Passed: true}
 	for _, tc := range []struct {
-		records []*simtest.Result
+		records []*result.Result
 		want    string
 	}{
-		{[]*simtest.Result{fails(row[0], marks.CauseStalled)}, "Greets!"},
-		{[]*simtest.Result{fails(row[0], marks.CauseUndecided)}, ""},
-		{[]*simtest.Result{passes, fails(row[1], marks.CauseStalled)}, "Greets"},
+		{[]*result.Result{fails(row[0], marks.CauseStalled)}, "Greets!"},
+		{[]*result.Result{fails(row[0], marks.CauseUndecided)}, ""},
+		{[]*result.Result{passes, fails(row[1], marks.CauseStalled)}, "Greets"},
 	} {
 		ending := &Ending{Process: sandbox.Process{Exit: exitFail}, Records: tc.records}
 		made, _ := checkedGroup(course, row, ending)
@@ -282,7 +282,7 @@ func TestAStalledRunIsMadeOnce(t *testing.T) {
 func TestARunThatIsCutShortDoesNotPass(t *testing.T) {
 	course := toyCourse(t)
 	row := runsOf(marks.RunConfig{Processors: 1}, "TestCountsUp0A", "TestGreets0B")
-	records := []*simtest.Result{
+	records := []*result.Result{
 		{Test: row[0].Test.Name, Seed: row[0].Seed, Passed: true},
 		{Test: row[1].Test.Name + "/once", Seed: row[1].Seed, Passed: true},
 	}

@@ -13,7 +13,7 @@ import (
 	"distlabs/grader/marks"
 	"distlabs/grader/sandbox"
 	"distlabs/labrpc/attest"
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/result"
 )
 
 // Slots limit how many processes run at the same time: builds and runs in virtual time
@@ -152,9 +152,9 @@ const (
 type trackedRun struct {
 	marks.Run
 	state    runState
-	records  []*simtest.Result // from a shared process
-	outcome  *marks.Outcome    // set once it is decided
-	together *marks.Outcome    // its failure in a shared process, if that failure doesn't count
+	records  []*result.Result // from a shared process
+	outcome  *marks.Outcome   // set once it is decided
+	together *marks.Outcome   // its failure in a shared process, if that failure doesn't count
 }
 
 func (r *trackedRun) decide(o marks.Outcome) {
@@ -292,13 +292,13 @@ func (c *Course) checkGroup(group []*trackedRun, lab *marks.Lab, p *Ending) {
 	for n, run := range order {
 		// The last run may have ended the process, perhaps before all of its subtests.
 		first, last := n == 0, n == len(order)-1
-		passed := !slices.ContainsFunc(run.records, func(r *simtest.Result) bool { return !r.Passed })
+		passed := !slices.ContainsFunc(run.records, func(r *result.Result) bool { return !r.Passed })
 		cutShort := last && passed && !p.over()
 		if cutShort && p.Killed != "" {
 			break
 		}
 
-		needsOutput := func(r *simtest.Result) bool {
+		needsOutput := func(r *result.Result) bool {
 			knownFailure := !last && r.Failure != nil && run.HasLostBy([]marks.Failure{*r.Failure})
 			return isUnclear(r) && !knownFailure
 		}
@@ -334,7 +334,7 @@ func (c *Course) checkGroup(group []*trackedRun, lab *marks.Lab, p *Ending) {
 }
 
 // assignRecords gives each run its records, and returns the runs that have any in the order in which they were executed.
-func assignRecords(group []*trackedRun, all []*simtest.Result) (order []*trackedRun) {
+func assignRecords(group []*trackedRun, all []*result.Result) (order []*trackedRun) {
 	for _, r := range all {
 		test, _, _ := strings.Cut(r.Test, "/")
 		i := slices.IndexFunc(group, func(run *trackedRun) bool { return run.Test.Name == test && run.Seed == r.Seed })
@@ -360,7 +360,7 @@ func endingOf(passed bool) Ending {
 
 // isUnclear reports whether a record does not explain its failure. The output of the process contains the
 // report of a data race. After another failure, the record has a note about the race.
-func isUnclear(r *simtest.Result) bool {
-	isRace := func(n simtest.Note) bool { return n.Rule == simtest.DataRace }
+func isUnclear(r *result.Result) bool {
+	isRace := func(n result.Note) bool { return n.Rule == result.DataRace }
 	return !r.Passed && (r.Failure == nil || r.Failure.Cause == marks.CauseRace || slices.ContainsFunc(r.Notes, isRace))
 }

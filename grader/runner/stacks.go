@@ -12,7 +12,7 @@ import (
 
 	"distlabs/grader/marks"
 	"distlabs/grader/sandbox"
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/result"
 	"distlabs/labrpc/stack"
 )
 
@@ -103,14 +103,14 @@ func (c *Course) race(lab *marks.Lab, stderr string) (f marks.Failure, found, mi
 				Cause:  marks.CauseRace,
 				Rule:   "DataRace",
 				Text:   "two goroutines used the same variable without a lock: " + strings.Join(sites, ", "),
-				Why:    simtest.Protect,
+				Why:    result.Protect,
 				Detail: owners,
 			}
 			if touched {
 				f.Detail = hints
 			}
 			if sends {
-				f.Why = simtest.CallReadsLater
+				f.Why = result.CallReadsLater
 			}
 		}
 		found = true

@@ -14,7 +14,7 @@ import (
 	"distlabs/grader/internal/drain"
 	"distlabs/grader/sandbox"
 	"distlabs/labrpc/attest"
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/result"
 )
 
 // A listener receives the statement of one test process; see package attest.
@@ -64,18 +64,18 @@ func (l *listener) end() (statement attest.Statement, forged string) {
 
 // recordsOf returns the results in a statement, one for each test and subtest. Their files get
 // absolute paths, which must be below dir.
-func recordsOf(s attest.Statement, dir string) (records []*simtest.Result, err error) {
+func recordsOf(s attest.Statement, dir string) (records []*result.Result, err error) {
 	for i, text := range s.Records {
 		name := fmt.Sprintf("record %d", i)
-		var attested simtest.Attested
+		var attested result.Attested
 		if err := json.Unmarshal(text, &attested); err != nil {
 			return nil, fmt.Errorf("%s: %w", name, err)
 		}
-		r, err := simtest.ParseResult(attested.Result, name)
+		r, err := result.Parse(attested.Result, name)
 		if err != nil {
 			return nil, err
 		}
-		for _, f := range []*simtest.Failure{r.Failure, r.Ignored} {
+		for _, f := range []*result.Failure{r.Failure, r.Ignored} {
 			if f == nil {
 				continue
 			}
@@ -84,7 +84,7 @@ func recordsOf(s attest.Statement, dir string) (records []*simtest.Result, err e
 					name, attested.Dir)
 			}
 			if f.Trace != "" {
-				f.Trace = simtest.HTMLFile
+				f.Trace = result.HTMLFile
 			}
 			_ = f.MapFiles(func(name string) (string, error) {
 				return filepath.Join(attested.Dir, filepath.Base(name)), nil

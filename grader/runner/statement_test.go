@@ -11,7 +11,7 @@ import (
 	"distlabs/grader/marks"
 	"distlabs/grader/sandbox"
 	"distlabs/labrpc/attest"
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/result"
 )
 
 // The outcome of a run depends on the statement of its process and on the exit status, not on its
@@ -20,7 +20,7 @@ func TestCheckByStatement(t *testing.T) {
 	course := toyCourse(t)
 	lab := &course.Labs[0]
 	const passed = "=== RUN   TestX\n--- PASS: TestX (0.00s)\nPASS\n"
-	good := []*simtest.Result{{Passed: true}}
+	good := []*result.Result{{Passed: true}}
 	begun := attest.Statement{Started: true}
 	over := func(status int) attest.Statement {
 		return attest.Statement{Started: true, Records: [][]byte{nil}, Ended: true, Status: status}
@@ -32,7 +32,7 @@ func TestCheckByStatement(t *testing.T) {
 	for _, tc := range []struct {
 		name    string
 		p       Ending
-		records []*simtest.Result
+		records []*result.Result
 		plain   bool
 		want    marks.Verdict
 		cause   marks.Cause
@@ -181,25 +181,25 @@ func TestListen(t *testing.T) {
 }
 
 // statementOf returns the statement of a process that reported one result.
-func statementOf(t *testing.T, dir string, result any) attest.Statement {
+func statementOf(t *testing.T, dir string, r any) attest.Statement {
 	t.Helper()
-	text, err := json.Marshal(result)
+	text, err := json.Marshal(r)
 	require.NoError(t, err)
-	text, err = json.Marshal(simtest.Attested{Dir: dir, Result: text})
+	text, err = json.Marshal(result.Attested{Dir: dir, Result: text})
 	require.NoError(t, err)
 	return attest.Statement{Records: [][]byte{text}}
 }
 
 // A failure is kept as it was reported, and its files get absolute paths.
 func TestRecords(t *testing.T) {
-	result := func(trace, file string) *simtest.Result {
-		return &simtest.Result{
-			Schema: simtest.ResultSchema,
+	resultOf := func(trace, file string) *result.Result {
+		return &result.Result{
+			Schema: result.Schema,
 			Test:   "TestX1A/b",
 			Seed:   1 << 63,
-			Failure: &simtest.Failure{
-				Cause:  simtest.Stalled,
-				Rule:   simtest.StoppedClock,
+			Failure: &result.Failure{
+				Cause:  result.Stalled,
+				Rule:   result.StoppedClock,
 				Text:   "time stopped",
 				Why:    "because",
 				At:     time.Minute,
@@ -211,24 +211,24 @@ func TestRecords(t *testing.T) {
 			},
 		}
 	}
-	reported := result(simtest.TraceFile, "history.html")
+	reported := resultOf(result.TraceFile, "history.html")
 	records, err := recordsOf(statementOf(t, "/left/_artifacts/1", reported), "/left")
 	require.NoError(t, err)
-	want := result("/left/_artifacts/1/trace.html", "/left/_artifacts/1/history.html")
-	require.Equal(t, []*simtest.Result{want}, records)
+	want := resultOf("/left/_artifacts/1/trace.html", "/left/_artifacts/1/history.html")
+	require.Equal(t, []*result.Result{want}, records)
 	require.Equal(t, marks.CauseStalled, records[0].Failure.Cause)
 	require.Equal(t, "StoppedClock", records[0].Failure.Rule)
 }
 
 // A record may only name files in its own folder, and must have the schema of this version.
 func TestRefusedRecords(t *testing.T) {
-	failure := &simtest.Failure{Trace: "/etc/passwd", Files: []string{"../../x.html"}}
-	result := simtest.Result{Schema: simtest.ResultSchema, Failure: failure}
-	records, err := recordsOf(statementOf(t, "/left/_artifacts/1", result), "/left")
+	failure := &result.Failure{Trace: "/etc/passwd", Files: []string{"../../x.html"}}
+	r := result.Result{Schema: result.Schema, Failure: failure}
+	records, err := recordsOf(statementOf(t, "/left/_artifacts/1", r), "/left")
 	require.NoError(t, err)
 	require.Equal(t, "/left/_artifacts/1/trace.html", records[0].Failure.Trace)
 	require.Equal(t, []string{"/left/_artifacts/1/x.html"}, records[0].Failure.Files)
-	_, err = recordsOf(statementOf(t, "/left/../etc", result), "/left")
+	_, err = recordsOf(statementOf(t, "/left/../etc", r), "/left")
 	require.ErrorContains(t, err, "outside the run's folder")
 	_, err = recordsOf(attest.Statement{Records: [][]byte{[]byte("{")}}, "/left")
 	require.Error(t, err)

@@ -15,6 +15,7 @@ import (
 
 	"distlabs/labrpc"
 	"distlabs/labrpc/linear"
+	runresult "distlabs/labrpc/result"
 	"distlabs/labrpc/simtest"
 )
 
@@ -132,7 +133,7 @@ func TestWatched(t *testing.T) {
 	t.Run("stale", func(t *testing.T) {
 		t.Parallel()
 		r, picture := watchedBy(t, "TestWatchedStale")
-		require.Equal(t, simtest.Violation, r.Failure.Cause)
+		require.Equal(t, runresult.Violation, r.Failure.Cause)
 		require.Equal(t, linear.Linearizable, r.Failure.Rule)
 		require.Equal(t, []string{linear.PictureFile}, r.Failure.Files)
 		require.NotEmpty(t, r.Failure.Detail)
@@ -155,14 +156,14 @@ func TestWatched(t *testing.T) {
 	t.Run("hard", func(t *testing.T) {
 		t.Parallel()
 		r, _ := watchedBy(t, "TestWatchedHard")
-		require.Equal(t, simtest.Undecided, r.Failure.Cause)
+		require.Equal(t, runresult.Undecided, r.Failure.Cause)
 		require.Equal(t, linear.Linearizable, r.Failure.Rule)
 		require.False(t, r.Passed)
 	})
 }
 
 // watchedBy runs one of the tests that fail and returns its result and picture.
-func watchedBy(t *testing.T, test string) (r *simtest.Result, picture []byte) {
+func watchedBy(t *testing.T, test string) (r *runresult.Result, picture []byte) {
 	bin, err := os.Executable()
 	require.NoError(t, err)
 	dir := t.TempDir()
@@ -174,8 +175,8 @@ func watchedBy(t *testing.T, test string) (r *simtest.Result, picture []byte) {
 	require.True(t, errors.As(err, &exit), "%v: %s", err, out)
 	require.NoError(t, filepath.WalkDir(dir, func(path string, d fs.DirEntry, err error) error {
 		switch filepath.Base(path) {
-		case simtest.ResultFile:
-			r, err = simtest.ReadResult(path)
+		case runresult.File:
+			r, err = runresult.Read(path)
 		case linear.PictureFile:
 			picture, err = os.ReadFile(path)
 		}

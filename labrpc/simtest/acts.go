@@ -9,6 +9,7 @@ import (
 
 	"distlabs/labrpc/internal/fields"
 	"distlabs/labrpc/internal/screen"
+	"distlabs/labrpc/result"
 	"distlabs/labrpc/trace"
 )
 
@@ -25,7 +26,7 @@ const (
 // An act is what one function of the student has done on one node at one time: it has changed variables, sent a request,
 // set a reply or printed a line.
 type act struct {
-	screen.Row
+	result.Row
 	moment fields.Moment
 	order  int // its position among the acts of its node at the same moment
 	times  int // how often the node has done such an act; 0 for a printed line, which the student wants to see
@@ -36,7 +37,7 @@ func (a act) line(step time.Duration) string {
 	if a.At-step >= time.Millisecond {
 		a.Node += " at " + trace.Seconds(a.At)
 	}
-	return "· " + a.Sentence()
+	return "· " + screen.Sentence(&a.Row)
 }
 
 // repeats reports whether an act is the same request or reply from the same line as the act of another node.
@@ -179,7 +180,7 @@ func (r *run) lastChangesOf(node int, until time.Duration) (acts []act) {
 			at := slices.IndexFunc(acts[first:], func(a act) bool { return a.Place.Func == c.Place.Func })
 			if at < 0 {
 				at = len(acts) - first
-				acts = append(acts, act{Row: screen.Row{Place: c.Place}, moment: g.Moment, times: usual.timesOf(c)})
+				acts = append(acts, act{Row: result.Row{Place: c.Place}, moment: g.Moment, times: usual.timesOf(c)})
 			}
 			a := &acts[first+at]
 			a.Changes = append(a.Changes, c)
@@ -202,7 +203,7 @@ func (r *run) lastRequestOf(node int, until time.Duration) []act {
 			times := countOf(requests[:i+1], func(other fields.Request) bool {
 				return other.From == node && other.Method == q.Method
 			})
-			return []act{{Row: screen.Row{Text: text, Place: q.Places[0]}, moment: q.Moment, times: times}}
+			return []act{{Row: result.Row{Text: text, Place: q.Places[0]}, moment: q.Moment, times: times}}
 		}
 	}
 	return nil
@@ -222,7 +223,7 @@ func (r *run) lastReplyOf(node int, until time.Duration) []act {
 		times := countOf(replies[:i+1], func(other fields.Reply) bool {
 			return other.Node == node && other.Place == reply.Place
 		})
-		return []act{{Row: screen.Row{Text: text, Place: reply.Place}, moment: reply.Moment, times: times}}
+		return []act{{Row: result.Row{Text: text, Place: reply.Place}, moment: reply.Moment, times: times}}
 	}
 	return nil
 }
@@ -265,7 +266,7 @@ func (r *run) printedBy(node int, until time.Duration) (acts []act) {
 				acts[last].Repeats++
 				continue
 			}
-			acts = append(acts, act{Row: screen.Row{Text: text}, moment: fields.Moment{At: e.At, Event: e.ID}})
+			acts = append(acts, act{Row: result.Row{Text: text}, moment: fields.Moment{At: e.At, Event: e.ID}})
 		}
 	}
 	return acts[:min(len(acts), mostPrinted)]

@@ -9,6 +9,7 @@ import (
 	"distlabs/labrpc"
 	"distlabs/labrpc/internal/fields"
 	"distlabs/labrpc/internal/screen"
+	"distlabs/labrpc/result"
 	"distlabs/labrpc/trace"
 )
 
@@ -52,7 +53,7 @@ func TestHistoryShowsTheCitedReply(t *testing.T) {
 		}
 		return nil
 	})
-	x := &test{t: t, limits: defaultLimits, result: Result{Seed: 1, Lab: "simtest"}, watches: true}
+	x := &test{t: t, limits: defaultLimits, result: result.Result{Seed: 1, Lab: "simtest"}, watches: true}
 	x.opt = Options{Nodes: 2, Checkers: []trace.Checker{citeFirst}}
 	x.body = func(w *World) {
 		w.Start(0, func(env *labrpc.Env) { env.Serve(&tally{env: env}) })
@@ -83,7 +84,7 @@ func TestHistoryEndsWithTheViolation(t *testing.T) {
 		}
 		return trace.Rules{}.BrokenAt("NeverApplies", e, "node 0 applied index %d", e.N)
 	})
-	x := &test{t: t, limits: defaultLimits, result: Result{Seed: 1, Lab: "simtest"}, watches: true}
+	x := &test{t: t, limits: defaultLimits, result: result.Result{Seed: 1, Lab: "simtest"}, watches: true}
 	x.opt = Options{Nodes: 2, Checkers: []trace.Checker{rejectApply}}
 	x.body = func(w *World) {
 		w.Start(0, func(env *labrpc.Env) { env.Serve(&tally{env: env}) })
@@ -107,7 +108,7 @@ func TestHistoryEndsWithTheViolation(t *testing.T) {
 
 	var shown []string
 	for _, a := range r.acts() {
-		shown = append(shown, a.Sentence())
+		shown = append(shown, screen.Sentence(&a.Row))
 	}
 	require.Len(t, shown, 2, shown)
 	require.Contains(t, shown[0]+shown[1], "count 0 → 1")
@@ -118,7 +119,7 @@ func TestHistoryEndsWithTheViolation(t *testing.T) {
 func TestRareActsComeEarly(t *testing.T) {
 	var acts []act
 	for i, text := range []string{"forms", "avoids", "stabilises", "replies", "pings"} {
-		a := act{Row: screen.Row{Text: text}, moment: fields.Moment{At: time.Duration(i)}, order: i, times: 100}
+		a := act{Row: result.Row{Text: text}, moment: fields.Moment{At: time.Duration(i)}, order: i, times: 100}
 		if i < 2 {
 			a.times = 1
 		}
@@ -141,7 +142,7 @@ func TestALongStoryIsFoldedBeforeItIsCut(t *testing.T) {
 			p.story = append(p.story, storyLine{at: time.Second, format: format, args: []any{arg(i)}})
 		}
 	}
-	early := []act{{Row: screen.Row{Node: "node 0", Text: "prints: up"}}}
+	early := []act{{Row: result.Row{Node: "node 0", Text: "prints: up"}}}
 	tell("refused, sent at %s", func(i int) any { return trace.Seconds(time.Duration(i) * time.Millisecond) })
 	require.Equal(t, []string{
 		"The steps:",

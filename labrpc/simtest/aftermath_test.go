@@ -8,6 +8,7 @@ import (
 
 	"distlabs/labrpc"
 	"distlabs/labrpc/explore"
+	"distlabs/labrpc/order"
 	"distlabs/labrpc/trace"
 )
 
@@ -47,7 +48,7 @@ func TestShortRunAfterPlay(t *testing.T) {
 			}
 			w.Sleep(time.Second)
 		})
-		require.Equal(t, []string{"node 0: crash", "node 0: restart", news}, shortRun(t, x, Request{Runs: 50}))
+		require.Equal(t, []string{"node 0: crash", "node 0: restart", news}, shortRun(t, x, order.Request{Runs: 50}))
 	})
 
 	t.Run("after an action", func(t *testing.T) {
@@ -64,7 +65,7 @@ func TestShortRunAfterPlay(t *testing.T) {
 			}
 			w.Sleep(time.Second)
 		})
-		require.Equal(t, []string{"node 0: begin", news}, shortRun(t, x, Request{Steps: wait}))
+		require.Equal(t, []string{"node 0: begin", news}, shortRun(t, x, order.Request{Steps: wait}))
 	})
 
 	t.Run("found by the test itself", func(t *testing.T) {
@@ -77,7 +78,7 @@ func TestShortRunAfterPlay(t *testing.T) {
 				w.Failf("Secrecy", "node 1 got the news")
 			}
 		})
-		story := shortRun(t, x, Request{Steps: wait})
+		story := shortRun(t, x, order.Request{Steps: wait})
 		require.Len(t, story, 2)
 		require.Equal(t, news, story[1])
 	})

@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	disk "distlabs/labrpc/files"
+	"distlabs/labrpc/result"
 )
 
 // MaxArtifact is the maximum size in bytes of a file that [World.Artifact] adds.
@@ -23,7 +24,7 @@ type artifact struct {
 var errTooLarge = fmt.Errorf("it is larger than %d MB", MaxArtifact>>20)
 
 // keepArtifacts writes the artifacts of a run into a folder. f is the run's failure; without one, nothing is written.
-func (r *run) keepArtifacts(f *Failure, dir string) (err error) {
+func (r *run) keepArtifacts(f *result.Failure, dir string) (err error) {
 	if f == nil {
 		return nil
 	}
@@ -35,7 +36,7 @@ func (r *run) keepArtifacts(f *Failure, dir string) (err error) {
 
 // keep writes an artifact and adds it to the files of the run's failure. If it cannot
 // be written, the result gets a note.
-func (r *run) keep(a artifact, f *Failure, dir string) error {
+func (r *run) keep(a artifact, f *result.Failure, dir string) error {
 	if slices.Contains(f.Files, a.name) {
 		return nil
 	}
@@ -45,7 +46,7 @@ func (r *run) keep(a artifact, f *Failure, dir string) error {
 	path := filepath.Join(dir, a.name)
 	err := writeFile(path, func(w *os.File) error { return a.write(&bounded{w: w, left: MaxArtifact}) })
 	if err != nil {
-		r.result.Notes = append(r.result.Notes, Note{"Artifact", fmt.Sprintf("%s was not saved: %v", a.name, err)})
+		r.result.Notes = append(r.result.Notes, result.Note{Rule: "Artifact", Text: fmt.Sprintf("%s was not saved: %v", a.name, err)})
 		return disk.RemoveAll(path)
 	}
 	f.Files = append(f.Files, a.name)

@@ -4,21 +4,22 @@ import (
 	"path/filepath"
 	"strings"
 
+	"distlabs/labrpc/result"
 	"distlabs/labrpc/trace"
 )
 
 // Unreadable returns the error for a checker that cannot decode a message. The run fails, but no rule of the lab is
 // violated.
 func Unreadable(e *trace.Event, err error) *trace.RuleError {
-	return trace.Rules{}.BrokenAt(Assertion, e, "the checker cannot decode %s from node %d to node %d: %v",
+	return trace.Rules{}.BrokenAt(result.Assertion, e, "the checker cannot decode %s from node %d to node %d: %v",
 		e.Method, e.From, e.To, err)
 }
 
 // assertion turns the message of an assertion library into a failure. testify writes
 // blocks with labels ("Error Trace:", "Error:", "Messages:"). Any other text is a
 // sentence and further lines.
-func assertion(text string) *Failure {
-	f := &Failure{Cause: Asserted, Rule: Assertion}
+func assertion(text string) *result.Failure {
+	f := &result.Failure{Cause: result.Asserted, Rule: result.Assertion}
 	blocks := labelled(text)
 	if len(blocks["Error"]) == 0 {
 		lines := nonBlank(strings.Split(text, "\n"))

@@ -10,6 +10,8 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"distlabs/labrpc/result"
 )
 
 func TestADebuggerIsDetected(t *testing.T) {
@@ -53,13 +55,13 @@ func printedInDebugger(t *testing.T, r *run, all ...goroutine) string {
 func TestADeadlockIsExplainedOnceInADebugger(t *testing.T) {
 	r := new(run)
 	printed := printedInDebugger(t, r, parseStacks(stacks)...)
-	require.Equal(t, 1, strings.Count(printed, StoppedClock))
+	require.Equal(t, 1, strings.Count(printed, result.StoppedClock))
 	require.Contains(t, printed, "append.go:88")
 	require.Contains(t, printed, "goroutine 34")
 	require.False(t, r.failed())
 
-	r.failure = &Failure{Cause: Panicked, Rule: HandlerPanic}
-	require.Regexp(t, "(?s)^"+HandlerPanic+".*"+StoppedClock, printedInDebugger(t, r, parseStacks(stacks)...))
+	r.failure = &result.Failure{Cause: result.Panicked, Rule: result.HandlerPanic}
+	require.Regexp(t, "(?s)^"+result.HandlerPanic+".*"+result.StoppedClock, printedInDebugger(t, r, parseStacks(stacks)...))
 }
 
 // The student steps through a critical section while another goroutine waits for its mutex.

@@ -9,6 +9,7 @@ import (
 	"sync"
 
 	"distlabs/labrpc/internal/clue"
+	"distlabs/labrpc/result"
 )
 
 // If a program ignores an error from labgob, it loses its state and fails later in a way that looks unrelated. A run
@@ -47,7 +48,7 @@ func (r *run) recordEncodingError(err error) {
 }
 
 // addEncodingError makes the run's encoding error the first detail of a failure, unless the failure already quotes it.
-func (r *run) addEncodingError(f *Failure) {
+func (r *run) addEncodingError(f *result.Failure) {
 	if e := r.encodingError.Load(); e != nil && !f.Cause.Ours() && !strings.Contains(f.Text, e.text) {
 		f.Detail = slices.Concat([]string{e.String()}, f.Detail)
 	}

@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"distlabs/labrpc"
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/result"
 	"distlabs/labrpc/trace"
 )
 
@@ -26,7 +26,7 @@ func readTrace(t *testing.T, path string) trace.Trace {
 // The same seed gives the same run, including the random numbers of math/rand.
 func TestASeedRepeats(t *testing.T) {
 	dir := t.TempDir()
-	runs := make(map[string]*simtest.Result)
+	runs := make(map[string]*result.Result)
 	traces := make(map[string]trace.Trace)
 	for name, args := range map[string][]string{
 		"default": nil, "again": nil, "seven": {"-sim.seed=7"}, "seven again": {"-sim.seed=7"},
@@ -90,13 +90,13 @@ func TestInRealTimeOnlyARaceFails(t *testing.T) {
 	require.Equal(t, "TooLate", r.Notes[0].Rule)
 	require.Contains(t, r.Notes[0].Text, "it took 10ms")
 	require.Equal(t, "TooLate", r.Ignored.Rule)
-	require.FileExists(t, p.file(t, simtest.HTMLFile))
+	require.FileExists(t, p.file(t, result.HTMLFile))
 
 	p = start(t, "^TestMarkedForEver$", "-sim.realtime", "-sim.budget=real=300ms")
 	require.Zero(t, p.exit, p.out+p.errs)
 	r = p.result(t)
 	require.True(t, r.Passed)
-	require.Equal(t, simtest.RealBudget, r.Notes[0].Rule)
+	require.Equal(t, result.RealBudget, r.Notes[0].Rule)
 
 	p = start(t, "^TestMarkedRacy$", "-sim.realtime")
 	r = p.result(t)
@@ -106,17 +106,17 @@ func TestInRealTimeOnlyARaceFails(t *testing.T) {
 	}
 	require.NotZero(t, p.exit)
 	require.Contains(t, p.errs, "WARNING: DATA RACE")
-	require.Equal(t, simtest.DataRace, r.Failure.Rule)
-	require.Equal(t, simtest.Raced, r.Failure.Cause)
+	require.Equal(t, result.DataRace, r.Failure.Rule)
+	require.Equal(t, result.Raced, r.Failure.Cause)
 
 	r = start(t, "^TestMarkedRacy$").result(t) // in virtual time
-	require.Equal(t, simtest.DataRace, r.Failure.Rule)
+	require.Equal(t, result.DataRace, r.Failure.Rule)
 }
 
 func TestEveryRunIsBounded(t *testing.T) {
 	p := start(t, "^TestEndlessTicker$", "-sim.budget=virtual=5s")
 	r := p.result(t)
-	require.Equal(t, simtest.VirtualBudget, r.Failure.Rule)
+	require.Equal(t, result.VirtualBudget, r.Failure.Rule)
 	require.Contains(t, r.Failure.Text, "5s")
 	require.InDelta(t, 5, r.Failure.At.Seconds(), 0.1)
 }
@@ -129,6 +129,6 @@ func TestShrink(t *testing.T) {
 	require.Equal(t, "A short run that violates the same rule:", short[0])
 	require.Regexp(t, `^ 1 .*node 0: write$`, short[1])
 	require.Contains(t, short[2], "NothingWritten violated")
-	require.Equal(t, []string{simtest.ShortFile}, p.result(t).Failure.Files)
-	require.NotEmpty(t, p.file(t, simtest.ShortFile))
+	require.Equal(t, []string{result.ShortFile}, p.result(t).Failure.Files)
+	require.NotEmpty(t, p.file(t, result.ShortFile))
 }

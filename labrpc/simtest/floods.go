@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"distlabs/labrpc/internal/flood"
+	"distlabs/labrpc/result"
 	"distlabs/labrpc/seeded"
 )
 
@@ -31,9 +32,9 @@ func (r *run) countCall(route flood.Route, at time.Duration) {
 	took := s.Last - s.First
 	node := Options{Names: r.opt.Names, Nodes: route.From + 1}.names()[route.From]
 	own := slices.DeleteFunc(r.mine(), func(g goroutine) bool { return g.node >= 0 && g.node != route.From })
-	r.fail(&Failure{
-		Cause: Stalled,
-		Rule:  TinySleeps,
+	r.fail(&result.Failure{
+		Cause: result.Stalled,
+		Rule:  result.TinySleeps,
 		Nodes: []int{route.From},
 		Text: fmt.Sprintf("%s is flooding the network: it called %s on the same node %d times in a row, once every %v.%s",
 			node, route.Method, s.Requests, took/time.Duration(s.Requests-1), sourceOfCalls(own)),
@@ -98,7 +99,7 @@ func (r *run) checkLateFlood() {
 			r.flooded.Store(true)
 			synctest.Wait() // the loop may have woken at this instant too
 			text := fmt.Sprintf("your code started %d goroutines in %v.%s", started, wait, sourceOfCalls(r.mine()))
-			r.late(&Failure{Cause: Stalled, Rule: TinySleeps, Text: text, Why: whyFlood})
+			r.late(&result.Failure{Cause: result.Stalled, Rule: result.TinySleeps, Text: text, Why: whyFlood})
 			return
 		}
 	}

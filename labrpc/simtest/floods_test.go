@@ -7,7 +7,7 @@ import (
 
 	"distlabs/labrpc"
 	"distlabs/labrpc/internal/flood"
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/result"
 )
 
 func TestFloodNamesTheSleep(t *testing.T) {
@@ -21,7 +21,7 @@ func TestFloodNamesTheSleep(t *testing.T) {
 			p.dir = dir
 			f := p.result(t).Failure
 			require.NotNil(t, f)
-			require.Equal(t, simtest.TinySleeps, f.Rule)
+			require.Equal(t, result.TinySleeps, f.Rule)
 			require.Contains(t, f.Text, "node.go:14")
 		})
 	}

@@ -8,6 +8,7 @@ import (
 
 	"distlabs/labrpc"
 	"distlabs/labrpc/explore"
+	"distlabs/labrpc/result"
 )
 
 // AllowPauses lets goroutines of the nodes stop until the run ends. When a goroutine reaches a place, length returns
@@ -35,10 +36,6 @@ func (p plotPauser) Pause(at *explore.Place, _ time.Duration, node func() int) t
 	return length
 }
 
-// AdviceFollows is a key in [Result.Counts]. If the last result of a process contains it, the test has passed, and the
-// process has ended in a search whose failures cost no points.
-const AdviceFollows = "advice follows"
-
 // Advise is [Generate] for runs with pauses in a graded test, and must be the test's last call. Such a run does not
 // always repeat, so a failure becomes a note, and the test passes. Advise does this only in every fourth run of the
 // test.
@@ -54,7 +51,7 @@ func Advise(t *testing.T, steps int, generator Generator) {
 		return
 	}
 	sample := generator(0)
-	Run(t, sample.Options, func(w *World) { w.Count(AdviceFollows, 1) })
+	Run(t, sample.Options, func(w *World) { w.Count(result.AdviceFollows, 1) })
 	if t.Failed() {
 		return // the code is refused
 	}
@@ -66,7 +63,7 @@ func Advise(t *testing.T, steps int, generator Generator) {
 		return // the goroutines of an abandoned run could disturb another one
 	}
 	Run(t, sample.Options, func(w *World) {
-		w.Count(GeneratedSteps, int64(g.steps))
+		w.Count(result.GeneratedSteps, int64(g.steps))
 		if note != nil {
 			w.run.note(note.Rule, note.Text)
 		}
@@ -77,7 +74,7 @@ func Advise(t *testing.T, steps int, generator Generator) {
 const adviceLines = 12
 
 // advice makes runs until one fails, and returns a note about it, or nil. ended is false if it had to abandon a run.
-func (g *generation) advice(steps int, furtherTest string) (note *Note, ended bool) {
+func (g *generation) advice(steps int, furtherTest string) (note *result.Note, ended bool) {
 	var f finding
 	for f.Cause == "" && g.steps < steps {
 		f = g.next()
@@ -99,7 +96,7 @@ func (g *generation) advice(steps int, furtherTest string) (note *Note, ended bo
 	text := fmt.Sprintf("%s This happened in a run where goroutines were paused between critical sections, so it "+
 		"%s. %s Steps: %s.", sentence(short.failure.Text), costsNothing(), lines[0], strings.Join(story, "; "))
 	if furtherTest != "" {
-		text += " One of your tests reproduces this run: " + again(&Result{Lab: g.result.Lab, Test: furtherTest, Seed: g.result.Seed})
+		text += " One of your tests reproduces this run: " + again(&result.Result{Lab: g.result.Lab, Test: furtherTest, Seed: g.result.Seed})
 	}
-	return &Note{Rule: short.failure.Rule, Text: text}, true
+	return &result.Note{Rule: short.failure.Rule, Text: text}, true
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"distlabs/labrpc/internal/work"
+	"distlabs/labrpc/result"
 )
 
 // failsAfter returns a generator of runs with 40 steps. A run calls fail when it has taken all of the given steps.
@@ -48,8 +49,8 @@ func TestGeneratedRunsUseTheirSteps(t *testing.T) {
 
 func TestGeneratedFailureIsShortened(t *testing.T) {
 	for rule, fail := range map[string]func(*World){
-		"Order":   violate,
-		BodyPanic: func(*World) { panic("no entry") },
+		"Order":          violate,
+		result.BodyPanic: func(*World) { panic("no entry") },
 	} {
 		g := newGeneration(t, failsAfter(fail, 7, 31), new(journal))
 		require.True(t, g.search(100))

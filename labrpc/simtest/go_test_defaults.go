@@ -12,6 +12,7 @@ import (
 
 	"distlabs/labrpc"
 	"distlabs/labrpc/course"
+	"distlabs/labrpc/result"
 )
 
 // The command lab and the grader select seeds and processors, and read the results from files. With a plain "go test",
@@ -44,7 +45,7 @@ func limitProcessors(t *testing.T) {
 	if !plain() || selected || *realFlag || !testsOfLab() && testedProject() == "" {
 		return
 	}
-	before := runtime.GOMAXPROCS(Processors(labrpc.RaceEnabled))
+	before := runtime.GOMAXPROCS(course.Processors(labrpc.RaceEnabled))
 	t.Cleanup(func() { runtime.GOMAXPROCS(before) })
 }
 
@@ -76,7 +77,7 @@ func testFlag(name string) string {
 var noted = make(map[string]bool)
 
 // printNotes prints the notes of a run. A plain test that passes prints only the first note for each rule.
-func printNotes(t *testing.T, r *Result) {
+func printNotes(t *testing.T, r *result.Result) {
 	t.Helper()
 	for _, n := range r.Notes {
 		if !plain() || !r.Passed || !noted[n.Rule] {
@@ -94,12 +95,12 @@ const ByLab = "DISTLABS_BY_LAB"
 func byGoTest() bool { return *rowFlag == "" && !*serveFlag && os.Getenv(ByLab) == "" }
 
 // goTestMessage returns what "go test" prints about a failed run. Its first line is the violation.
-func goTestMessage(r *Result) string {
+func goTestMessage(r *result.Result) string {
 	f := *r.Failure
 	f.Detail = slices.Concat(f.Detail, f.Origin)
 	f.Origin = nil
 	text := f.Explain()
-	if r.Lab != "" && f.Cause != Refused {
+	if r.Lab != "" && f.Cause != result.Refused {
 		test, _, _ := strings.Cut(r.Test, "/")
 		text += fmt.Sprintf("\nexplain:    %s test %s -run %s %s", course.Command("."), r.Lab, test, labFlags(r))
 	}
@@ -108,7 +109,7 @@ func goTestMessage(r *Result) string {
 
 // goTestCommand returns the go command that repeats a run, in any folder. It repeats the run as often as "lab replay",
 // because Go's choices differ between runs. Flags with a dot need two dashes, or PowerShell splits them.
-func goTestCommand(r *Result) string {
+func goTestCommand(r *result.Result) string {
 	command := fmt.Sprintf(`go test %s -run "^%s$" -count=20 -failfast -cpu=%d --sim.seed=%d`,
 		testedPackage(), r.Test, max(1, r.Processors), r.Seed)
 	if r.Race {

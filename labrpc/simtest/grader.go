@@ -2,12 +2,15 @@
 
 package simtest
 
-import "distlabs/labrpc/stack"
+import (
+	"distlabs/labrpc/result"
+	"distlabs/labrpc/stack"
+)
 
 // The grader checks the student's files before it builds a suite, and its sandbox does not contain them.
 // Without package lint, linking a suite takes a fifth less time.
 
-func refusal() *Failure { return nil }
+func refusal() *result.Failure { return nil }
 
 func loopsCompareTimes([]goroutine) (compares, isKnown bool) { return false, false }
 

@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"distlabs/labrpc"
+	"distlabs/labrpc/internal/say"
+	"distlabs/labrpc/result"
 	"distlabs/labrpc/stack"
 )
 
@@ -23,7 +25,7 @@ func (r *run) leftovers() {
 	}
 	if !strings.Contains(fmt.Sprint(p), "blocked goroutines remain") {
 		e := stack.ExplainCaught(p)
-		r.fail(&Failure{Cause: Panicked, Rule: BodyPanic, Text: "the test panicked: " + e.Text, Why: e.Why})
+		r.fail(&result.Failure{Cause: result.Panicked, Rule: result.BodyPanic, Text: "the test panicked: " + e.Text, Why: e.Why})
 		return
 	}
 	if r.schedule != nil || r.generated {
@@ -34,7 +36,7 @@ func (r *run) leftovers() {
 	}
 	if leak != "" && !r.opt.LeaksFail {
 		if !r.failed() {
-			r.note(LeakedGoroutines, "goroutines were still waiting after the test ended, "+leak)
+			r.note(result.LeakedGoroutines, "goroutines were still waiting after the test ended, "+leak)
 		}
 		return
 	}
@@ -61,17 +63,17 @@ func (r *run) leftovers() {
 	if len(left) == 1 {
 		text = "a goroutine was still waiting"
 	}
-	text += fmt.Sprintf(" %s after the test ended", span(drain))
+	text += fmt.Sprintf(" %s after the test ended", say.Span(drain))
 	if !slices.ContainsFunc(left, r.isOfClient) {
 		text += " and Kill was called on every node"
 	}
 	detail := counted(places)
-	f := &Failure{Cause: Leaked, Rule: LeakedGoroutines, Text: text + ".", Nodes: nodesOf(left...), Detail: detail,
+	f := &result.Failure{Cause: result.Leaked, Rule: result.LeakedGoroutines, Text: text + ".", Nodes: nodesOf(left...), Detail: detail,
 		Why: why}
 	switch {
 	case !r.opt.LeaksFail && r.failed(): // an interrupted run leaves many goroutines
 	case !r.opt.LeaksFail, !r.fail(f):
-		r.note(LeakedGoroutines, text+": "+strings.Join(detail, " ")+" "+f.Why)
+		r.note(result.LeakedGoroutines, text+": "+strings.Join(detail, " ")+" "+f.Why)
 	}
 }
 

@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"distlabs/labrpc"
+	"distlabs/labrpc/internal/say"
+	"distlabs/labrpc/result"
 )
 
 // CallLimit is the virtual time after which a [Call] must have returned. It leaves time for many
@@ -17,7 +19,7 @@ type Call struct {
 	Node   labrpc.NodeID // the node whose code is called
 	Method string        // the name of the called function, for the message
 	// Rule is the rule in [Options.Rules] that the node violates if the call does not return. The default is
-	// [VirtualBudget].
+	// [result.VirtualBudget].
 	Rule string
 }
 
@@ -35,12 +37,12 @@ func (w *World) Limit(c Call) (returned func()) {
 }
 
 // stuck returns the failure for a call that has not returned.
-func (w *World) stuck(c Call) *Failure {
+func (w *World) stuck(c Call) *result.Failure {
 	const format = "the test called %s on %s, but the call did not return within %s."
-	args := []any{c.Method, w.NodeName(c.Node), span(CallLimit)}
-	f := &Failure{
-		Cause: Budget,
-		Rule:  VirtualBudget,
+	args := []any{c.Method, w.NodeName(c.Node), say.Span(CallLimit)}
+	f := &result.Failure{
+		Cause: result.Budget,
+		Rule:  result.VirtualBudget,
 		Text:  fmt.Sprintf(format, args...),
 		Why:   `This call must return without waiting for other nodes. (handout "Reading a failure")`,
 	}

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"distlabs/labrpc"
+	"distlabs/labrpc/result"
 )
 
 // A slowService needs some time to stop.
@@ -21,11 +22,11 @@ func TestCallsHaveALimit(t *testing.T) {
 		name, rule string
 		call       func(w *World, wait func())
 	}{
-		{"a method", VirtualBudget, func(w *World, wait func()) {
+		{"a method", result.VirtualBudget, func(w *World, wait func()) {
 			defer w.Limit(Call{Method: "State"})()
 			wait()
 		}},
-		{"a constructor after a restart", VirtualBudget, func(w *World, wait func()) {
+		{"a constructor after a restart", result.VirtualBudget, func(w *World, wait func()) {
 			construct := func() {}
 			w.Start(0, func(*labrpc.Env) { construct() })
 			w.Net().Crash(0)
@@ -38,7 +39,7 @@ func TestCallsHaveALimit(t *testing.T) {
 			w.KillService("Stops", 0, service)
 		}},
 	} {
-		failureAfter := func(d time.Duration) *Failure {
+		failureAfter := func(d time.Duration) *result.Failure {
 			body := func(w *World) {
 				tc.call(w, func() { time.Sleep(d) })
 				w.Sleep(2 * CallLimit)

@@ -11,6 +11,8 @@ import (
 
 	"distlabs/labrpc"
 	"distlabs/labrpc/explore"
+	"distlabs/labrpc/order"
+	"distlabs/labrpc/result"
 	"distlabs/labrpc/trace"
 )
 
@@ -72,7 +74,7 @@ func (g gossip) test(t *testing.T) *test {
 		w.WaitFor("Convergence", "agreement", 3*time.Second, func() bool { return l.heard.Load() == news.Load() })
 	}
 	o := Options{Names: []string{"speaker", "listener"}}
-	x := &test{t: t, opt: o, limits: defaultLimits, result: Result{Seed: 1}}
+	x := &test{t: t, opt: o, limits: defaultLimits, result: result.Result{Seed: 1}}
 	x.opt.Explore = func(bool) (Options, func(*World, *explore.Scheduler)) { return o, nodes }
 	return x
 }
@@ -84,7 +86,7 @@ var (
 )
 
 func TestCorrectProtocolConvergesAfterPlay(t *testing.T) {
-	a, _ := gossip{}.test(t).answer(Request{Seed: 1, Runs: 8}, nil)
+	a, _ := gossip{}.test(t).answer(order.Request{Seed: 1, Runs: 8}, nil)
 	require.Nil(t, a.Failure)
 	require.Equal(t, 8, a.Runs)
 }
@@ -93,7 +95,7 @@ func TestCorrectProtocolConvergesAfterPlay(t *testing.T) {
 func TestNothingArrivesAtTheEnd(t *testing.T) {
 	heard := int64(-1)
 	g := gossip{afterPlay: func(l *listener) { heard = l.heard.Load() }}
-	a, _ := g.test(t).answer(Request{Seed: 1, Steps: []explore.Step{publish, pass}}, nil)
+	a, _ := g.test(t).answer(order.Request{Seed: 1, Steps: []explore.Step{publish, pass}}, nil)
 	require.Nil(t, a.Failure)
 	require.Zero(t, heard)
 	require.Equal(t, 151*time.Millisecond, a.Now)
@@ -102,7 +104,7 @@ func TestNothingArrivesAtTheEnd(t *testing.T) {
 // The short run of a liveness failure leaves out the wait, and fails at the same time when it is repeated.
 func TestLivenessFailureHasShortRun(t *testing.T) {
 	x := gossip{givesUp: true}.test(t)
-	a, _ := x.answer(Request{Seed: 1, Runs: 50, Shrink: 30_000}, nil)
+	a, _ := x.answer(order.Request{Seed: 1, Runs: 50, Shrink: 30_000}, nil)
 	require.NotNil(t, a.Failure)
 	require.Equal(t, "Convergence", a.Failure.Rule)
 	require.True(t, a.IsShort())
@@ -110,7 +112,7 @@ func TestLivenessFailureHasShortRun(t *testing.T) {
 	require.LessOrEqual(t, len(a.Steps), 5, a.Story)
 	require.True(t, a.Nodes[1].Down, "the nodes are described as the schedule left them")
 
-	again, _ := x.answer(Request{Seed: a.Seed, Steps: a.Steps}, nil)
+	again, _ := x.answer(order.Request{Seed: a.Seed, Steps: a.Steps}, nil)
 	require.Equal(t, a.Failure.At, again.Failure.At)
 	require.Equal(t, a.Story, again.Story)
 }
@@ -119,11 +121,11 @@ func TestLivenessFailureHasShortRun(t *testing.T) {
 // one.
 func TestSafetyFailureAfterPlay(t *testing.T) {
 	x := gossip{isWrong: true}.test(t)
-	a, _ := x.answer(Request{Seed: 1, Steps: []explore.Step{publish}}, nil)
+	a, _ := x.answer(order.Request{Seed: 1, Steps: []explore.Step{publish}}, nil)
 	require.Equal(t, "Secrecy", a.Failure.Rule)
 	require.Contains(t, strings.Join(a.Story, "\n"), "speaker → listener")
 
-	a, _ = x.answer(Request{Seed: 1, Steps: []explore.Step{publish, tell}, Shrink: 5000}, nil)
+	a, _ = x.answer(order.Request{Seed: 1, Steps: []explore.Step{publish, tell}, Shrink: 5000}, nil)
 	require.Len(t, a.Steps, 2)
 	require.Equal(t, tell.Method, a.Steps[1].Method)
 }
@@ -134,7 +136,7 @@ func TestReportedStates(t *testing.T) {
 	goal := &explore.Goal{Until: map[int]string{1: "heard yes"}, Senders: []int{0}, Receivers: []int{1}}
 	steps := []explore.Step{publish, {Kind: explore.Wait, At: explore.Soon, Goal: goal}}
 	heard := []explore.State{{Key: "heard", Value: "yes", Known: true}}
-	a, _ := x.answer(Request{Seed: 1, Steps: steps, Film: true}, nil)
+	a, _ := x.answer(order.Request{Seed: 1, Steps: steps, Film: true}, nil)
 	require.Empty(t, a.Misfit)
 	require.Equal(t, heard, a.Nodes[1].States)
 	showsHeard := func(m explore.Moment) bool { return slices.Equal(heard, m.States[1]) }
@@ -143,7 +145,7 @@ func TestReportedStates(t *testing.T) {
 	for _, action := range []string{"crash", "restart"} {
 		steps = append(steps, explore.Step{Kind: explore.Act, At: explore.Soon, From: 1, To: 1, Method: action})
 	}
-	a, _ = x.answer(Request{Seed: 1, Steps: steps}, nil)
+	a, _ = x.answer(order.Request{Seed: 1, Steps: steps}, nil)
 	require.Empty(t, a.Misfit)
 	require.Empty(t, a.Nodes[1].States)
 }

@@ -7,6 +7,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"distlabs/labrpc/result"
 	"distlabs/labrpc/trace"
 )
 
@@ -114,10 +115,10 @@ func (l *loops) often(n int) (all []*repeated) {
 }
 
 // explain returns the failure of a run in which a loop of calls does not end.
-func (l *loops) explain() *Failure {
+func (l *loops) explain() *result.Failure {
 	inside := l.stacks()
 	r := l.often(1)[0]
-	return &Failure{Cause: Budget, Rule: EndlessLoop, Nodes: []int{r.last.From}, Evidence: []int64{r.last.ID},
+	return &result.Failure{Cause: result.Budget, Rule: result.EndlessLoop, Nodes: []int{r.last.From}, Evidence: []int64{r.last.ID},
 		Text:   fmt.Sprintf("endless loop of calls: %s.", l.sentence(r, inside)),
 		Detail: l.describe(fewRepeats/2, inside)[1:], Why: whyEndless}
 }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"distlabs/labrpc/result"
 	"distlabs/labrpc/trace"
 )
 
@@ -37,7 +38,7 @@ func TestOnlyEndlessLoopsAreStopped(t *testing.T) {
 	l := &loops{stacks: func() []goroutine { return byNode }}
 	require.Equal(t, fewRepeats, repeat(l, most, 0, func() { l.active.Store(true) }), "a loop of a node")
 	f := l.explain()
-	require.Equal(t, EndlessLoop, f.Rule)
+	require.Equal(t, result.EndlessLoop, f.Rule)
 	require.Equal(t, []int{1}, f.Nodes)
 	require.Contains(t, f.Text, "node.go:88")
 

@@ -10,7 +10,7 @@ import (
 // Only tests with [Options.Layered] have such runs, and only with the flag -sim.watch.
 func (w *World) SeeksOrigin() bool { return w.run.seeksOrigin }
 
-// Blame sets [Failure.Origin] in the failed run that this one repeats. Only the first call counts. It does not end the
+// Blame sets [result.Failure.Origin] in the failed run that this one repeats. Only the first call counts. It does not end the
 // run.
 func (w *World) Blame(lines ...string) { w.run.origin.CompareAndSwap(nil, &lines) }
 

@@ -13,6 +13,7 @@ import (
 
 	"distlabs/labrpc"
 	"distlabs/labrpc/explore"
+	"distlabs/labrpc/result"
 	"distlabs/labrpc/stack"
 	_ "distlabs/labrpc/sync" // compiled into the student's files, so a release needs them
 	_ "distlabs/labrpc/sync/atomic"
@@ -205,10 +206,10 @@ func (r *run) excuse() {
 	if f == nil || !r.paused.Load() {
 		return
 	}
-	holdsAlways := f.Cause == Violation && !f.Liveness && f.Async
-	if holdsAlways || f.Cause == Panicked || f.Cause == Misuse {
+	holdsAlways := f.Cause == result.Violation && !f.Liveness && f.Async
+	if holdsAlways || f.Cause == result.Panicked || f.Cause == result.Misuse {
 		return
 	}
-	r.notes = append(r.notes, Note{f.Rule, "does not count after a pause: " + f.Text})
+	r.notes = append(r.notes, result.Note{Rule: f.Rule, Text: "does not count after a pause: " + f.Text})
 	r.failure = nil
 }

@@ -8,7 +8,7 @@ import (
 
 	"distlabs/labrpc"
 	"distlabs/labrpc/explore"
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/order"
 	"distlabs/labrpc/tool/testrun"
 )
 
@@ -29,7 +29,7 @@ func TestSuspectsAreBetweenTheSections(t *testing.T) {
 	p := pausing(t, "TestTwoSections")
 	failures := 0
 	for seed := uint64(1); seed <= 20; seed++ {
-		a, err := p.Ask(simtest.Request{Seed: seed, Script: true, Pauses: true, Shrink: 1000})
+		a, err := p.Ask(order.Request{Seed: seed, Script: true, Pauses: true, Shrink: 1000})
 		require.NoError(t, err)
 		if a.Scripted == nil {
 			require.Empty(t, a.Stops)
@@ -46,7 +46,7 @@ func TestSuspectsAreBetweenTheSections(t *testing.T) {
 func TestSuspectsEndWithAnAbandonedRun(t *testing.T) {
 	failing := pausing(t, "TestTwoSections")
 	for seed := uint64(1); seed <= 100; seed++ {
-		first, err := failing.Ask(simtest.Request{Seed: seed, Script: true, Pauses: true})
+		first, err := failing.Ask(order.Request{Seed: seed, Script: true, Pauses: true})
 		require.NoError(t, err)
 		places := make(map[string]bool)
 		for _, step := range first.Steps {
@@ -58,7 +58,7 @@ func TestSuspectsEndWithAnAbandonedRun(t *testing.T) {
 			continue
 		}
 		hanging := pausing(t, "TestTwoSectionsAndAHang")
-		a, err := hanging.Ask(simtest.Request{Seed: seed, Script: true, Pauses: true, Shrink: 1000})
+		a, err := hanging.Ask(order.Request{Seed: seed, Script: true, Pauses: true, Shrink: 1000})
 		require.NoError(t, err)
 		require.Empty(t, a.Crash)
 		require.True(t, a.Last)

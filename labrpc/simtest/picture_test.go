@@ -10,7 +10,8 @@ import (
 
 	"distlabs/labrpc"
 	"distlabs/labrpc/explore"
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/order"
+	"distlabs/labrpc/result"
 	"distlabs/labrpc/trace"
 	"distlabs/labrpc/trace/tracetest"
 )
@@ -18,7 +19,7 @@ import (
 // diagram returns the diagram of a failed process, and the nodes in its last picture.
 func (p process) diagram(t *testing.T) ([]byte, []tracetest.Node) {
 	t.Helper()
-	page, err := os.ReadFile(p.file(t, simtest.HTMLFile))
+	page, err := os.ReadFile(p.file(t, result.HTMLFile))
 	require.NoError(t, err, p.out+p.errs)
 	nodes, err := tracetest.LastPicture(page)
 	require.NoError(t, err)
@@ -34,7 +35,7 @@ func repeatReading(t *testing.T, test string) (first, again process) {
 	first = start(t, test)
 	page, _ := first.diagram(t)
 	require.True(t, trace.IsUnread(page))
-	again = start(t, test, "-sim.show", simtest.Stretch{Window: trace.WindowOf(page)}.Flag())
+	again = start(t, test, "-sim.show", order.Stretch{Window: trace.WindowOf(page)}.Flag())
 	require.True(t, first.result(t).Failure.IsSame(again.result(t).Failure))
 	return first, again
 }

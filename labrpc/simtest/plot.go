@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"distlabs/labrpc/internal/screen"
+	"distlabs/labrpc/order"
+	"distlabs/labrpc/result"
 )
 
 // A Plot selects the steps of a generated run, and records its story. See [Generated].
@@ -98,7 +100,7 @@ func (p *Plot) storyWith(acts []act) []string {
 		switch {
 		case r.Node != "":
 			lines = append(lines, strings.Repeat(" ", len("     0.100s    "))+act{Row: r}.line(step))
-		case r.At == screen.NoTime:
+		case r.At == result.NoTime:
 			lines = append(lines, "    "+r.Text)
 		default:
 			step = r.At
@@ -109,7 +111,7 @@ func (p *Plot) storyWith(acts []act) []string {
 }
 
 // addTo replaces the history in the facts of the run by its story.
-func (p *Plot) addTo(facts *screen.Facts, acts []act) {
+func (p *Plot) addTo(facts *result.Facts, acts []act) {
 	if introduction, rows, hasStory := p.history(acts); hasStory {
 		facts.IsOnlyRecord = true
 		facts.Heading = introduction
@@ -119,15 +121,15 @@ func (p *Plot) addTo(facts *screen.Facts, acts []act) {
 
 // history returns the story with each act after the step that it follows. Repeated steps are folded. If the story is
 // still long, it loses its first steps, but keeps their acts, because these show the variables at the failure.
-func (p *Plot) history(acts []act) (introduction string, rows []screen.Row, hasStory bool) {
+func (p *Plot) history(acts []act) (introduction string, rows []result.Row, hasStory bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if len(p.story) == 0 {
 		return "", nil, false
 	}
-	byLine := make([][]screen.Row, len(p.story))
+	byLine := make([][]result.Row, len(p.story))
 	for i := 1; i < len(p.story); i++ {
-		byLine[i] = []screen.Row{{At: p.story[i].at, Text: p.story[i].text()}}
+		byLine[i] = []result.Row{{At: p.story[i].at, Text: p.story[i].text()}}
 	}
 	for _, a := range acts {
 		i := max(0, p.lineBefore(a))
@@ -169,7 +171,7 @@ func (p *Plot) text(i int) string {
 }
 
 // mostStoryLines is the number of lines of a story in a failure, after its introduction.
-const mostStoryLines = 2 * mostSteps
+const mostStoryLines = 2 * order.MostSteps
 
 // storyOf returns the introduction and the last lines of a story.
 func storyOf(lines []string) []string {

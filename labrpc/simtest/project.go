@@ -16,7 +16,7 @@ var testedProject = sync.OnceValue(func() string {
 	return ""
 })
 
-// isProject reports whether a test with this [Result.Lab] belongs to a project, either in the course's folder or in a
+// isProject reports whether a test with this [result.Result.Lab] belongs to a project, either in the course's folder or in a
 // separate module. Only projects get schedules that hold back requests, because scores depend on a lab's schedules.
 func isProject(lab string) bool { return testedProject() != "" || lab == "" && !testsOfLab() }
 

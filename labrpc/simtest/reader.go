@@ -9,6 +9,7 @@ import (
 	"distlabs/labrpc"
 	"distlabs/labrpc/explore"
 	"distlabs/labrpc/internal/fields"
+	"distlabs/labrpc/result"
 	"distlabs/labrpc/trace"
 )
 
@@ -142,7 +143,7 @@ func (r *run) readNodes(now time.Duration, changed []fields.Group, w *fields.Wat
 	}
 	// An event loop may note the time and its reply whenever it is asked. That does no harm.
 	if slices.ContainsFunc(read, rd.readsDifferently) {
-		r.fail(&Failure{Cause: Undecided, Rule: changedByReading, Text: "reading a node's state changed that state."})
+		r.fail(&result.Failure{Cause: result.Undecided, Rule: changedByReading, Text: "reading a node's state changed that state."})
 	}
 	w.Look() // so that these changes don't count as the node's next step
 }

@@ -13,6 +13,7 @@ import (
 	"distlabs/labrpc/cmd/support/testcache"
 	"distlabs/labrpc/course"
 	"distlabs/labrpc/lint"
+	"distlabs/labrpc/result"
 )
 
 // refused has an example for each rule whose violation the grader refuses.
@@ -50,7 +51,7 @@ func TestWhatTheGraderRefusesFailsThePublicTests(t *testing.T) {
 				f := refusalIn(filepath.Join(root, lab))
 				require.NotNil(t, f)
 				require.Equal(t, tc.rule, f.Rule)
-				require.Equal(t, Refused, f.Cause)
+				require.Equal(t, result.Refused, f.Cause)
 				found := lint.Check(course.Find(lab), map[string][]byte{lab + "/a.go": text})
 				require.Equal(t, []string{found[0].Refusal()}, f.Detail)
 				if lab == "lab4-raft" {

@@ -8,7 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/result"
 )
 
 // The grader and the lab command read run.json. A change of its format needs a new
@@ -23,7 +23,7 @@ func TestTheFormOfAResult(t *testing.T) {
 		"late":       "TestLate",
 	} {
 		p := start(t, "^"+test+"$")
-		data, err := os.ReadFile(p.file(t, simtest.ResultFile))
+		data, err := os.ReadFile(p.file(t, result.File))
 		require.NoError(t, err)
 		text := regexp.MustCompile(`"(real|used)_ns": \d+`).ReplaceAllString(string(data), `"${1}_ns": 0`)
 		text = regexp.MustCompile(`"race": true`).ReplaceAllString(text, `"race": false`)
@@ -33,12 +33,12 @@ func TestTheFormOfAResult(t *testing.T) {
 }
 
 func TestReadResult(t *testing.T) {
-	r, err := simtest.ReadResult(filepath.Join("testdata", "result", "violation.json"))
+	r, err := result.Read(filepath.Join("testdata", "result", "violation.json"))
 	require.NoError(t, err)
 	require.Equal(t, "AtMostOneLine", r.Failure.Rule)
-	require.Equal(t, simtest.Violation, r.Failure.Cause)
+	require.Equal(t, result.Violation, r.Failure.Cause)
 	require.Equal(t, []int{1}, r.Failure.Nodes)
-	require.Equal(t, simtest.StoppedClock, r.Notes[0].Rule)
+	require.Equal(t, result.StoppedClock, r.Notes[0].Rule)
 
 	dir := t.TempDir()
 	for text, want := range map[string]string{
@@ -48,10 +48,10 @@ func TestReadResult(t *testing.T) {
 	} {
 		path := filepath.Join(dir, "run.json")
 		require.NoError(t, os.WriteFile(path, []byte(text), 0o600))
-		_, err := simtest.ReadResult(path)
+		_, err := result.Read(path)
 		require.ErrorContains(t, err, want)
 		require.ErrorContains(t, err, path)
 	}
-	_, err = simtest.ReadResult(filepath.Join(dir, "none.json"))
+	_, err = result.Read(filepath.Join(dir, "none.json"))
 	require.ErrorIs(t, err, os.ErrNotExist)
 }

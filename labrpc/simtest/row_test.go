@@ -9,7 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/result"
 )
 
 // Each run of a row uses the next seed of its test, gives the same events as a single
@@ -21,7 +21,7 @@ func TestARow(t *testing.T) {
 		"-test.count=3", "-sim.seed=TestHealthy=7,9,TestTwoRules=5,4,8", "-sim.row="+path)
 	require.Equal(t, 1, p.exit, p.out+p.errs)
 
-	row, err := simtest.ReadRow(path)
+	row, err := result.ReadAll(path)
 	require.NoError(t, err)
 	seeds := make(map[string][]uint64)
 	hashes := make(map[uint64]string)
@@ -41,8 +41,8 @@ func TestARow(t *testing.T) {
 
 	var left []string
 	require.NoError(t, filepath.WalkDir(p.dir, func(at string, d fs.DirEntry, err error) error {
-		if err == nil && d.Name() == simtest.ResultFile {
-			r, err := simtest.ReadResult(at)
+		if err == nil && d.Name() == result.File {
+			r, err := result.Read(at)
 			require.NoError(t, err)
 			left = append(left, r.Test)
 		}
@@ -55,7 +55,7 @@ func TestARow(t *testing.T) {
 func TestARowEndsWithAnAbandonedRun(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "row")
 	p := start(t, "^TestRelock$", "-test.count=2", "-sim.seed=5,4", "-sim.row="+path)
-	row, err := simtest.ReadRow(path)
+	row, err := result.ReadAll(path)
 	require.NoError(t, err)
 	require.Len(t, row, 1)
 	require.EqualValues(t, 5, row[0].Seed)
@@ -68,7 +68,7 @@ func TestARowThatLeavesGoroutines(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "row")
 	start(t, "^(TestLeak|TestLeakFails)$",
 		"-test.count=2", "-sim.seed=TestLeak=1,2,TestLeakFails=3,4", "-sim.row="+path)
-	row, err := simtest.ReadRow(path)
+	row, err := result.ReadAll(path)
 	require.NoError(t, err)
 	require.Len(t, row, 4)
 	const which = "node.go:28, in (*Node).worker"
@@ -90,7 +90,7 @@ func TestARowThatLeavesGoroutines(t *testing.T) {
 func TestARowWithTwoWorlds(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "row")
 	require.Equal(t, 1, start(t, "^TestTwoWorlds$", "-sim.row="+path).exit)
-	row, err := simtest.ReadRow(path)
+	row, err := result.ReadAll(path)
 	require.NoError(t, err)
 	require.Len(t, row, 2)
 	require.Equal(t, "AtMostOneLine", row[0].Failure.Rule)
@@ -109,14 +109,14 @@ func TestARowThatWasCutShort(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "row")
 	line := `{"schema":1,"test":"TestX","seed":"7"}`
 	require.NoError(t, os.WriteFile(path, []byte(line+"\n"+line[:20]), 0o644))
-	row, err := simtest.ReadRow(path)
+	row, err := result.ReadAll(path)
 	require.NoError(t, err)
 	require.Len(t, row, 1)
 	require.EqualValues(t, 7, row[0].Seed)
 
 	for text, want := range map[string]string{"{}\n": "uses schema 0", line + "\nno\n": "line 2 of " + path} {
 		require.NoError(t, os.WriteFile(path, []byte(text), 0o644))
-		_, err = simtest.ReadRow(path)
+		_, err = result.ReadAll(path)
 		require.ErrorContains(t, err, want)
 	}
 }

@@ -8,6 +8,7 @@ import (
 
 	"distlabs/labrpc"
 	"distlabs/labrpc/explore"
+	"distlabs/labrpc/result"
 	"distlabs/labrpc/trace"
 )
 
@@ -30,7 +31,7 @@ func (b *inbox) Take(n *note, _ *struct{}) {
 
 // searched explores random schedules of an inbox. It returns the run that decides the result, and the number of runs.
 func searched(t *testing.T, events int, fails func() bool) (decides *run, runs int) {
-	x := &test{t: t, limits: defaultLimits, result: Result{Seed: 1}}
+	x := &test{t: t, limits: defaultLimits, result: result.Result{Seed: 1}}
 	x.opt = Options{Nodes: 2, Explore: func(bool) (Options, func(*World, *explore.Scheduler)) {
 		return Options{Nodes: 2}, func(w *World, s *explore.Scheduler) {
 			runs++

@@ -2,12 +2,9 @@ package simtest
 
 import (
 	"flag"
-	"fmt"
 	"os"
-	"path/filepath"
-	"slices"
 
-	"distlabs/labrpc/explore"
+	"distlabs/labrpc/order"
 	"distlabs/labrpc/trace"
 )
 
@@ -18,18 +15,6 @@ var shrinkFlag = flag.Int("sim.shrink", 0,
 // KeepLong is the environment variable that leaves a generated run as long as it was when it failed. It isn't a flag,
 // because lab also sets it for tests that don't use this package.
 const KeepLong = "DISTLABS_KEEP_LONG"
-
-// ShortBudget is the cost of the search after a failed test, in events. The students' commands and the grader use the
-// same budget, so that they find the same runs, on every machine. It takes at most about two seconds of processor time.
-const ShortBudget = 250_000
-
-// ShortFile is the name of the file with the diagram of the short run that -sim.shrink has found.
-const ShortFile = "short.html"
-
-// Repeatable reports whether a schedule can repeat the failure.
-func (f *Failure) Repeatable() bool {
-	return f.Cause == Violation || f.Cause == Panicked || f.Cause == Misuse
-}
 
 // shorten adds a short run to the failure of r.
 func (x *test) shorten(r *run) {
@@ -44,79 +29,14 @@ func (x *test) shorten(r *run) {
 		return // the beginning is missing
 	}
 	loud := silence()
-	a, short := x.answer(Request{Seed: r.result.Seed, Steps: r.steps(), Shrink: *shrinkFlag, Watch: true}, f)
+	a, short := x.answer(order.Request{Seed: r.result.Seed, Steps: r.steps(), Shrink: *shrinkFlag, Watch: true}, f)
 	loud()
-	if err := r.result.AddShort(a, short.diagram, r.t.ArtifactDir()); err != nil {
+	if err := a.AddShortTo(&r.result, short.diagram, r.t.ArtifactDir()); err != nil {
 		r.t.Error(err)
 	}
 	for _, line := range f.Short {
 		r.t.Log(line)
 	}
-}
-
-// AddShort adds the short run from a, the reply to a request with Shrink, to the failure of r, and writes r into dir.
-// If there is a short run, it calls diagram to write the diagram next to the result. Nothing changes if the failure
-// depends on the test's script, or if the short run has no steps and would only repeat the failure.
-func (r *Result) AddShort(a Reply, diagram func(*os.File) error, dir string) error {
-	f := r.Failure
-	if a.Failure != nil && a.Failure.Text == f.Text && len(a.Story) == 0 && len(a.Stops) == 0 {
-		return nil
-	}
-	if f.Short = a.Short(f.Rule); f.Short == nil {
-		return nil
-	}
-	if a.Failed > 0 && a.Failed == a.Repeated {
-		if err := writeFile(filepath.Join(dir, ShortFile), diagram); err != nil {
-			return fmt.Errorf("cannot write the short run's diagram: %w", err)
-		}
-		f.Files = append(f.Files, ShortFile)
-	}
-	return r.Write(dir)
-}
-
-// Short returns the lines for [Failure.Short] after a search for a short run. rule is the rule that the original run
-// has violated.
-func (a *Reply) Short(rule string) (lines []string) {
-	if len(a.Stops) > 0 {
-		heading := "The test also fails in a run where goroutines pause only at these places (last pause shown for each):"
-		lines = append([]string{heading}, a.Stops...)
-	}
-	if !a.IsShort() {
-		return lines
-	}
-	if a.Failed < a.Repeated {
-		return append(lines, fmt.Sprintf("The same messages do not always lead to this failure: it occurred in %d of "+
-			"%d repetitions.", a.Failed, a.Repeated))
-	}
-	heading := "A short run that violates the same rule:"
-	if a.Failure.Rule != rule {
-		heading = "A short run that violates another rule:"
-	}
-	return append(slices.Concat(lines, []string{heading}, a.LastSteps()),
-		fmt.Sprintf("    %6.3fs  %s: %s", a.Failure.At.Seconds(), a.Failure.title(), a.Failure.Text))
-}
-
-// IsShort reports whether a search has found a run that fails, and that is short enough to be shown.
-func (a *Reply) IsShort() bool {
-	return a.Failed > 0 && a.Failure != nil && len(a.StorySteps) <= longestShortRun
-}
-
-// mostSteps is the number of steps of a short run in a failure, so that it stays easy to read. The
-// diagram shows all steps.
-const mostSteps = 15
-
-// longestShortRun is the largest number of steps of a run that is shown as a short run. The last steps of a longer one
-// explain less than the variables of the test's own run.
-const longestShortRun = 10 * mostSteps
-
-// LastSteps returns the last steps of the story, and a line that replaces the earlier ones.
-func (a *Reply) LastSteps() []string {
-	earlier := len(a.StorySteps) - mostSteps
-	if earlier <= 0 {
-		return a.Story
-	}
-	omitted := fmt.Sprintf("    … %d earlier steps in %s", earlier, ShortFile)
-	return append([]string{omitted}, explore.Lines(a.StorySteps[earlier:])...)
 }
 
 // diagram writes the diagram of a run of [test.run].

@@ -6,6 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"distlabs/labrpc/result"
 	"distlabs/labrpc/trace"
 )
 
@@ -55,13 +56,13 @@ func TestStuckNodes(t *testing.T) {
 		nodes: []activity{calling(now, 1), calling(time.Second, 0), {isStudents: true}, calling(2*time.Second, 0)},
 		want:  []int{1, 3, 0},
 	}} {
-		r := &run{opt: Options{Nodes: len(c.nodes)}, failure: &Failure{Liveness: true, Text: c.text, At: now}}
+		r := &run{opt: Options{Nodes: len(c.nodes)}, failure: &result.Failure{Liveness: true, Text: c.text, At: now}}
 		require.Equal(t, c.want, r.stuckNodes(c.nodes), c.name)
 	}
 }
 
 func TestAStallKeepsItsNodesBesideAShortRun(t *testing.T) {
-	f := Failure{Changes: []string{"nodes"}, Short: []string{"heading", "step"}}
+	f := result.Failure{Changes: []string{"nodes"}, Short: []string{"heading", "step"}}
 	require.Equal(t, f.Short, f.Story())
 	f.Liveness = true
 	require.Equal(t, []string{"nodes", "heading", "step"}, f.Story())

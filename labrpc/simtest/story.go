@@ -9,13 +9,15 @@ import (
 	"distlabs/labrpc/explore"
 	"distlabs/labrpc/internal/fields"
 	"distlabs/labrpc/internal/screen"
+	"distlabs/labrpc/order"
+	"distlabs/labrpc/result"
 	"distlabs/labrpc/trace"
 )
 
 // story returns the steps of a run that has followed a schedule. They include the replies that have not arrived, and if
 // the run was watched, the acts and the line that has set each reply. rows holds the last steps and the acts as a
 // history, and acts is the number of acts in steps.
-func (r *run) story() (steps []explore.StoryStep, rows []screen.Row, acts int) {
+func (r *run) story() (steps []explore.StoryStep, rows []result.Row, acts int) {
 	whole := r.log.Trace()
 	all := r.acts()
 	moments := make([]fields.Moment, len(all))
@@ -44,9 +46,9 @@ func (r *run) story() (steps []explore.StoryStep, rows []screen.Row, acts int) {
 			step.ReplyPlace = place.String()
 		}
 	}
-	history := make([][]screen.Row, len(steps)) // each step, and the acts that follow it
+	history := make([][]result.Row, len(steps)) // each step, and the acts that follow it
 	for i, step := range steps {
-		history[i] = []screen.Row{screen.Step(step)}
+		history[i] = []result.Row{screen.Step(step)}
 	}
 	for i, a := range all {
 		at := slices.IndexFunc(steps, func(s explore.StoryStep) bool { return s.Event > positions[i] })
@@ -64,7 +66,7 @@ func (r *run) story() (steps []explore.StoryStep, rows []screen.Row, acts int) {
 			step.Effects = append(step.Effects, a.line(step.At))
 		}
 	}
-	return steps, slices.Concat(history[max(0, len(history)-mostSteps):]...), acts
+	return steps, slices.Concat(history[max(0, len(history)-order.MostSteps):]...), acts
 }
 
 // shortTrace calls [explore.Scheduler.Trace]. If the run was watched, the trace also keeps the timeouts that changed

@@ -7,6 +7,7 @@ import (
 	"sync"
 
 	"distlabs/labrpc"
+	"distlabs/labrpc/result"
 	"distlabs/labrpc/stack"
 )
 
@@ -41,9 +42,9 @@ func (r *run) enter() {
 }
 
 // stoppedUnexplained returns the failure of a run whose virtual time has stopped, if the stacks cannot be read.
-func stoppedUnexplained() *Failure {
-	return &Failure{
-		Cause: Undecided,
+func stoppedUnexplained() *result.Failure {
+	return &result.Failure{
+		Cause: result.Undecided,
 		Rule:  unreadableStacks,
 		Text:  "virtual time has stopped, and " + stack.Unreadable("stacks", runtime.Version()) + ".",
 		Why: "To see the cause, use one of the Go versions listed in the README. A goroutine may be holding a mutex " +

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"distlabs/labrpc/result"
 )
 
 // Virtual time passes when every goroutine of the bubble waits for something in the bubble. A
@@ -105,7 +107,7 @@ func usual(seen []goroutine) *goroutine {
 }
 
 // look returns a failure if virtual time has stopped for ever.
-func (w *watchdog) look() *Failure {
+func (w *watchdog) look() *result.Failure {
 	now, used := w.pulse(), w.used()
 	w.looks++
 	had := w.usedLooks(used)
@@ -236,6 +238,6 @@ func same(a, b []goroutine) bool {
 func (r *run) spinsAfterFailure() bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	isSpin := func(n Note) bool { return n.Rule == BusyLoop || n.Rule == TinySleeps }
+	isSpin := func(n result.Note) bool { return n.Rule == result.BusyLoop || n.Rule == result.TinySleeps }
 	return r.killed.Load() && slices.ContainsFunc(r.notes, isSpin)
 }

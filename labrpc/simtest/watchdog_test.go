@@ -10,6 +10,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"distlabs/labrpc/result"
 	"distlabs/labrpc/stack"
 )
 
@@ -267,13 +268,13 @@ func TestABusyLoopIsToldByItsProcessorTime(t *testing.T) {
 	loop := func() []goroutine { return []goroutine{running(5, "0xc0005", false)} }
 	for _, share := range []float64{1, 0.5, 0.02} {
 		w, looks := watched(loop, share), 0
-		var f *Failure
+		var f *result.Failure
 		for ; f == nil; looks++ {
 			require.Less(t, float64(looks), 1.5*patience/share)
 			f = w.look()
 		}
 		require.GreaterOrEqual(t, float64(looks), patience/share-1, "with %v of the processors", share)
-		require.Equal(t, BusyLoop, f.Rule)
+		require.Equal(t, result.BusyLoop, f.Rule)
 		require.Regexp(t, ` \d+\.\ds .* 5\.0s`, f.Detail[len(f.Detail)-1])
 	}
 	w := watched(loop, 0)
@@ -323,14 +324,14 @@ func TestAStarvedRunIsNobodysFault(t *testing.T) {
 	r := &run{limits: Limits{Real: time.Minute}}
 	for _, c := range []struct {
 		elapsed, had time.Duration
-		cause        Cause // "" for no failure
+		cause        result.Cause // "" for no failure
 	}{
 		{time.Minute, time.Minute, ""},
-		{61 * time.Second, 61 * time.Second, Budget},
+		{61 * time.Second, 61 * time.Second, result.Budget},
 		{61 * time.Second, 30 * time.Second, ""},
 		{4 * time.Minute, 30 * time.Second, ""},
-		{4 * time.Minute, 61 * time.Second, Budget},
-		{301 * time.Second, 30 * time.Second, Undecided},
+		{4 * time.Minute, 61 * time.Second, result.Budget},
+		{301 * time.Second, 30 * time.Second, result.Undecided},
 	} {
 		f := r.realSpent(c.elapsed, c.had)
 		if c.cause == "" {
@@ -338,7 +339,7 @@ func TestAStarvedRunIsNobodysFault(t *testing.T) {
 			continue
 		}
 		require.Equal(t, c.cause, f.Cause, "%v", c)
-		require.Equal(t, RealBudget, f.Rule)
+		require.Equal(t, result.RealBudget, f.Rule)
 		require.Contains(t, f.Text, "60s")
 	}
 }
@@ -401,7 +402,7 @@ func TestASleeperIsNotAccusedOfWhatTheTestComputes(t *testing.T) {
 	for range 9 {
 		w.sight([]goroutine{sleeper})
 	}
-	require.Equal(t, TinySleeps, w.explainSpin([]goroutine{sleeper}, time.Second).Rule)
+	require.Equal(t, result.TinySleeps, w.explainSpin([]goroutine{sleeper}, time.Second).Rule)
 	w = watchdog{}
 	for range 9 {
 		w.sight([]goroutine{sleeper, checker})
@@ -410,7 +411,7 @@ func TestASleeperIsNotAccusedOfWhatTheTestComputes(t *testing.T) {
 }
 
 func TestAssertionsAreToldInASentence(t *testing.T) {
-	for text, want := range map[string]Failure{
+	for text, want := range map[string]result.Failure{
 		"\n\tError Trace:\t/course/lab1/clock_test.go:12\n\tError:      \tNot equal: \n" +
 			"\t            \texpected: 1\n\t            \tactual  : 2\n\tMessages:   \tskew of node 2\n": {
 			Text: "clock_test.go:12: skew of node 2: Not equal:", Detail: []string{"expected: 1", "actual  : 2"}},
@@ -423,7 +424,7 @@ func TestAssertionsAreToldInASentence(t *testing.T) {
 		got := assertion(text)
 		require.Equal(t, want.Text, got.Text)
 		require.ElementsMatch(t, want.Detail, got.Detail)
-		require.Equal(t, Assertion, got.Rule)
+		require.Equal(t, result.Assertion, got.Rule)
 	}
 }
 
@@ -495,14 +496,14 @@ func TestABusyLoopMayPrint(t *testing.T) {
 		for _, share := range []float64{1, 0.5, 0.02} {
 			n := 0
 			w := watched(func() []goroutine { n++; return next(n) }, share)
-			var f *Failure
+			var f *result.Failure
 			looks := 0
 			for ; f == nil; looks++ {
 				require.Less(t, float64(looks), 1.5*patience/share, "%s, with %v of the processors", name, share)
 				f = w.look()
 			}
 			require.GreaterOrEqual(t, float64(looks), patience/share-1, name)
-			require.Equal(t, BusyLoop, f.Rule, name)
+			require.Equal(t, result.BusyLoop, f.Rule, name)
 			require.Contains(t, f.Text, "node.go:50", name)
 		}
 	}

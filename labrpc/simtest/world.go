@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"distlabs/labrpc"
+	"distlabs/labrpc/internal/say"
+	"distlabs/labrpc/result"
 	"distlabs/labrpc/trace"
 )
 
@@ -72,7 +74,7 @@ func (w *World) WaitFor(rule, what string, limit time.Duration, cond func() bool
 	deadline := w.Now() + limit
 	for pause := time.Millisecond; !cond(); pause = min(2*pause, 20*time.Millisecond) {
 		if w.Now() >= deadline {
-			b := w.run.opt.Rules.Broken(rule, "%s did not happen within %s", what, span(limit))
+			b := w.run.opt.Rules.Broken(rule, "%s did not happen within %s", what, say.Span(limit))
 			b.Late = true
 			w.Fail(b)
 		}
@@ -95,7 +97,7 @@ func (w *World) Fail(b *trace.RuleError) {
 	runtime.Goexit()
 }
 
-func (w *World) fail(f *Failure) {
+func (w *World) fail(f *result.Failure) {
 	if !w.run.stopping.Load() {
 		w.addWaitingHandler(f)
 		w.run.fail(f)
@@ -154,7 +156,7 @@ func (w *World) Errorf(format string, args ...any) {
 
 // FailNow ends the test.
 func (w *World) FailNow() {
-	w.fail(&Failure{Cause: Asserted, Rule: Assertion, Text: "the test called FailNow."})
+	w.fail(&result.Failure{Cause: result.Asserted, Rule: result.Assertion, Text: "the test called FailNow."})
 	runtime.Goexit()
 }
 

@@ -16,7 +16,7 @@ var namesOfFailures = map[string]string{
 	"grader/marks/*.go":            `Rule(?::| =) +"(\w+)"`,
 	"grader/runner/*.go":           `Rule(?::| =) +"(\w+)"`,
 	"labrpc/*.go":                  `Rule: +"(\w+)"`,
-	"labrpc/simtest/result.go":     `(?m)^\t\w+ += "([A-Z]\w+)"`,
+	"labrpc/result/failure.go":     `(?m)^\t\w+ += "([A-Z]\w+)"`,
 	"labrpc/simtest/unreadable.go": `(?m)^const \w+ = "([A-Z]\w+)"`,
 	"labrpc/stack/endings.go":      `(?m)^\t\w+ += "([A-Z]\w+)"`,
 	"labgob/internal/*/*.go":       `(?m)^\t\w+ += "([A-Z]\w+)"`,

@@ -83,6 +83,16 @@ func TestImportsPointDown(t *testing.T) {
 	}
 }
 
+// The packages that turn results into grades don't link the simulator, even through other packages.
+func TestScoringOnlyReadsResults(t *testing.T) {
+	enterRepository(t)
+	linked := strings.Fields(output(t, "go", "list", "-deps", "./grader/marks", "./grader/review", "./grader/report"))
+	require.Contains(t, linked, "distlabs/labrpc/result")
+	for _, engine := range []string{"distlabs/labrpc", "distlabs/labrpc/simtest", "testing"} {
+		assert.NotContains(t, linked, engine)
+	}
+}
+
 func TestRulesOfImport(t *testing.T) {
 	for _, allowed := range [][2]string{
 		{"grader", "grader/cli"},

@@ -7,7 +7,7 @@ import (
 	"distlabs/grader/internal/disk"
 	"distlabs/grader/marks"
 	"distlabs/grader/runner"
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/order"
 	"distlabs/labrpc/trace"
 )
 
@@ -35,7 +35,7 @@ func (w *chunkWork) readNodes(ctx context.Context, run marks.Run, f *marks.Failu
 		return err
 	}
 	dir := fmt.Sprintf("%s-picture-%s", bin.Path, run.Test.Name)
-	stretch := simtest.Stretch{Window: trace.WindowOf(diagram)}
+	stretch := order.Stretch{Window: trace.WindowOf(diagram)}
 	p, err := w.course.Execute(ctx, withSearchTime(bin), []marks.Run{run}, dir, nil, "-sim.show", stretch.Flag())
 	if ctx.Err() != nil {
 		return context.Cause(ctx)

@@ -11,7 +11,8 @@ import (
 	"distlabs/grader/internal/disk"
 	"distlabs/grader/marks"
 	"distlabs/grader/runner"
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/order"
+	"distlabs/labrpc/result"
 )
 
 const (
@@ -89,7 +90,7 @@ func (w *chunkWork) search(ctx context.Context, bin *runner.Binary, run marks.Ru
 	limited := withSearchTime(bin)
 	for range repetitions {
 		p, err := w.course.Execute(ctx, limited, []marks.Run{run}, fmt.Sprintf("%s-short-%s", bin.Path, run.Test.Name),
-			nil, fmt.Sprintf("-sim.shrink=%d", simtest.ShortBudget))
+			nil, fmt.Sprintf("-sim.shrink=%d", order.ShortBudget))
 		if ctx.Err() != nil {
 			return context.Cause(ctx)
 		}
@@ -120,22 +121,22 @@ func withSearchTime(bin *runner.Binary) *runner.Binary {
 // addShort adds the short run and the variables that a process has found to a failure. The files of the
 // process are untrusted, because the student's code can write them.
 func addShort(f *marks.Failure, p *runner.Ending) error {
-	again := slices.IndexFunc(p.Records, func(r *simtest.Result) bool {
+	again := slices.IndexFunc(p.Records, func(r *result.Result) bool {
 		return r.Failure != nil && r.Failure.Like(*f) && r.Failure.Trace != ""
 	})
 	if again < 0 {
 		return nil
 	}
 	dir := filepath.Dir(p.Records[again].Failure.Trace)
-	data, err := disk.ReadUntrusted(filepath.Join(dir, simtest.ResultFile))
+	data, err := disk.ReadUntrusted(filepath.Join(dir, result.File))
 	if err != nil {
 		return err
 	}
-	result, err := simtest.ParseResult(data, simtest.ResultFile)
-	if err != nil || result.Failure == nil {
+	searched, err := result.Parse(data, result.File)
+	if err != nil || searched.Failure == nil {
 		return nil
 	}
-	if f.Explained(result.Failure) {
+	if f.Explained(searched.Failure) {
 		f.Trace = p.Records[again].Failure.Trace
 		f.Changes = limitLines(f.Changes)
 	}
@@ -143,9 +144,9 @@ func addShort(f *marks.Failure, p *runner.Ending) error {
 		f.Short = limitLines(f.Short)
 		return nil
 	}
-	f.Short = limitLines(result.Failure.Short)
+	f.Short = limitLines(searched.Failure.Short)
 	if len(f.Short) > 1 { // else it is a sentence that explains why there is no short run
-		f.Files = append(f.Files, filepath.Join(dir, simtest.ShortFile))
+		f.Files = append(f.Files, filepath.Join(dir, result.ShortFile))
 	}
 	return nil
 }

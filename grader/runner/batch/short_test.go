@@ -15,7 +15,7 @@ import (
 	"distlabs/grader/runner"
 	"distlabs/grader/runner/runnertest"
 	"distlabs/grader/runner/store"
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/result"
 )
 
 // A submission has one short run for each rule, also in a second grading with other runs.
@@ -69,10 +69,10 @@ func TestOneShortRunForEachRule(t *testing.T) {
 // The files of a process are those of the student's code.
 func TestShortRunIsUntrusted(t *testing.T) {
 	failure := marks.Failure{Cause: marks.CauseViolation, Rule: "Counts"}
-	result := func(short ...string) string {
-		text, err := json.Marshal(simtest.Result{
-			Schema:  simtest.ResultSchema,
-			Failure: &simtest.Failure{Rule: "Counts", Short: short},
+	resultOf := func(short ...string) string {
+		text, err := json.Marshal(result.Result{
+			Schema:  result.Schema,
+			Failure: &result.Failure{Rule: "Counts", Short: short},
 		})
 		require.NoError(t, err)
 		return string(text)
@@ -82,24 +82,24 @@ func TestShortRunIsUntrusted(t *testing.T) {
 		lines      int
 		diagram    bool
 	}{
-		{"a story", result("A short run:", "1", "2"), 3, true},
-		{"a sentence", result("It fails in 8 of 100 repetitions."), 1, false},
-		{"no short run", result(), 0, false},
+		{"a story", resultOf("A short run:", "1", "2"), 3, true},
+		{"a sentence", resultOf("It fails in 8 of 100 repetitions."), 1, false},
+		{"no short run", resultOf(), 0, false},
 		{"no file", "", 0, false},
 		{"no JSON", "{", 0, false},
 		{"a run that passed", `{"schema": 1, "passed": true}`, 0, false},
-		{"too many lines", result(strings.Split(strings.Repeat("x\n", 5000), "\n")...), mostLines + 1, true},
-		{"long lines", result(strings.Repeat("ä", 5000), strings.Repeat("x", 5000)), 2, true},
+		{"too many lines", resultOf(strings.Split(strings.Repeat("x\n", 5000), "\n")...), mostLines + 1, true},
+		{"long lines", resultOf(strings.Repeat("ä", 5000), strings.Repeat("x", 5000)), 2, true},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			dir := t.TempDir()
 			if tc.file != "" {
-				require.NoError(t, os.WriteFile(filepath.Join(dir, simtest.ResultFile), []byte(tc.file), 0o644))
+				require.NoError(t, os.WriteFile(filepath.Join(dir, result.File), []byte(tc.file), 0o644))
 			}
 			again := failure
-			again.Trace = filepath.Join(dir, simtest.HTMLFile)
+			again.Trace = filepath.Join(dir, result.HTMLFile)
 			f := failure
-			require.NoError(t, addShort(&f, &runner.Ending{Records: []*simtest.Result{{Failure: &again}}}))
+			require.NoError(t, addShort(&f, &runner.Ending{Records: []*result.Result{{Failure: &again}}}))
 			require.Len(t, f.Short, tc.lines)
 			require.Equal(t, tc.diagram, len(f.Files) == 1)
 			for _, line := range f.Short {
@@ -111,14 +111,14 @@ func TestShortRunIsUntrusted(t *testing.T) {
 	t.Run("a link", func(t *testing.T) {
 		dir := t.TempDir()
 		secret := filepath.Join(t.TempDir(), "run.json")
-		require.NoError(t, os.WriteFile(secret, []byte(result("A secret:", "1")), 0o644))
-		if err := os.Symlink(secret, filepath.Join(dir, simtest.ResultFile)); err != nil {
+		require.NoError(t, os.WriteFile(secret, []byte(resultOf("A secret:", "1")), 0o644))
+		if err := os.Symlink(secret, filepath.Join(dir, result.File)); err != nil {
 			t.Skipf("this system makes no links: %v", err)
 		}
 		again := failure
-		again.Trace = filepath.Join(dir, simtest.HTMLFile)
+		again.Trace = filepath.Join(dir, result.HTMLFile)
 		f := failure
-		require.NoError(t, addShort(&f, &runner.Ending{Records: []*simtest.Result{{Failure: &again}}}))
+		require.NoError(t, addShort(&f, &runner.Ending{Records: []*result.Result{{Failure: &again}}}))
 		require.Equal(t, failure, f)
 	})
 }
@@ -139,7 +139,7 @@ func TestADiagramComesFromTheSameFailure(t *testing.T) {
 			f, again := first, first
 			again.Trace = "again"
 			change(&again)
-			takeDiagram(&f, &runner.Ending{Records: []*simtest.Result{{Passed: true}, {Failure: &again}}})
+			takeDiagram(&f, &runner.Ending{Records: []*result.Result{{Passed: true}, {Failure: &again}}})
 			require.Equal(t, want, f.Trace)
 		}
 	}

@@ -18,7 +18,7 @@ import (
 	"distlabs/grader/runner"
 	"distlabs/grader/runner/store"
 	"distlabs/grader/sandbox"
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/result"
 )
 
 // A Solved error reports that hidden tests pass on the course's stubs, because the stubs contain a solution
@@ -157,7 +157,7 @@ func (g *Grading) withoutFailures(ctx context.Context, suite *runner.Suite, test
 		return tests, nil
 	}
 	return slices.DeleteFunc(tests, func(test marks.Test) bool {
-		return slices.ContainsFunc(p.Records, func(r *simtest.Result) bool {
+		return slices.ContainsFunc(p.Records, func(r *result.Result) bool {
 			name, _, _ := strings.Cut(r.Test, "/")
 			return name == test.Name && !r.Passed
 		})

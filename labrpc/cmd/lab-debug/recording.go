@@ -8,6 +8,8 @@ import (
 	"net/url"
 	"time"
 
+	"distlabs/labrpc/order"
+	"distlabs/labrpc/result"
 	"distlabs/labrpc/simtest"
 	"distlabs/labrpc/trace"
 )
@@ -71,7 +73,7 @@ func (s *server) replays(headline string) bool {
 
 // filmFirst runs the first schedule as the page would, and keeps the result for it. It returns the failure's headline.
 func (s *server) filmFirst() string {
-	a, err := s.ask(simtest.Request{Seed: s.first.Seed, Steps: s.first.Steps, Film: true, Watch: true})
+	a, err := s.ask(order.Request{Seed: s.first.Seed, Steps: s.first.Steps, Film: true, Watch: true})
 	if err != nil || a.Crash != "" {
 		return ""
 	}
@@ -83,15 +85,15 @@ func (s *server) filmFirst() string {
 // link to it, or "" if there is none.
 func (s *server) loadShortRun(headline string, out io.Writer) (link string) {
 	s.compiled = s.readCode()
-	if _, err := s.program.Ask(simtest.Request{}); err != nil {
+	if _, err := s.program.Ask(order.Request{}); err != nil {
 		return "" // the test's nodes can't follow schedules
 	}
 	fmt.Fprintln(out, "Looking for a short run …")
-	a, err := s.program.Ask(simtest.Request{
+	a, err := s.program.Ask(order.Request{
 		Seed:   s.program.Seed,
 		Script: true,
 		Pauses: s.pauses,
-		Shrink: simtest.ShortBudget,
+		Shrink: order.ShortBudget,
 		Limit:  maxShortening,
 		Watch:  true,
 	})
@@ -108,7 +110,7 @@ func (s *server) loadShortRun(headline string, out io.Writer) (link string) {
 	return fmt.Sprintf("Open a short run that violates %s, which you can change and save.", s.firstRun.Failure.Rule)
 }
 
-func headlineOf(f *simtest.Failure) string {
+func headlineOf(f *result.Failure) string {
 	if f == nil {
 		return ""
 	}

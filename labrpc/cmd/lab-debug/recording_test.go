@@ -9,6 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"distlabs/labrpc/order"
 	"distlabs/labrpc/simtest"
 	"distlabs/labrpc/trace"
 )
@@ -41,7 +42,7 @@ func openRecording(t *testing.T, test string, r recording) (url string) {
 
 func TestTheReplayOpensOnlyIfItEndsLikeTheTest(t *testing.T) {
 	t.Setenv(requestsVariable, "3")
-	a, err := counter(t).Ask(simtest.Request{Script: true})
+	a, err := counter(t).Ask(order.Request{Script: true})
 	require.NoError(t, err)
 	same := a.Scripted.Headline()
 	for name, tc := range map[string]struct {

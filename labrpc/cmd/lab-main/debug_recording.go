@@ -10,7 +10,8 @@ import (
 
 	"distlabs/labrpc/files"
 	"distlabs/labrpc/internal/project"
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/order"
+	"distlabs/labrpc/result"
 	"distlabs/labrpc/trace"
 )
 
@@ -67,7 +68,7 @@ func (l lab) pastFailure(s session, test string) *pastFailure {
 	if err != nil {
 		return nil
 	}
-	path := filepath.Join(dir, simtest.TraceFile)
+	path := filepath.Join(dir, result.TraceFile)
 	info, err := os.Stat(path)
 	if err != nil {
 		s.printf("The last failure of %s left no trace, so the run that follows may be a different one.\n", test)
@@ -87,7 +88,7 @@ func (l lab) pastFailure(s session, test string) *pastFailure {
 			p.headline = fmt.Sprintf("%s at %s: %s", e.Key, e.Time(), e.Text)
 		}
 	}
-	if r, err := simtest.ReadResult(filepath.Join(dir, simtest.ResultFile)); err == nil && r.Failure != nil {
+	if r, err := result.Read(filepath.Join(dir, result.File)); err == nil && r.Failure != nil {
 		p.headline = r.Failure.Headline()
 		p.isFinal = !r.Failure.Repeatable() && !r.Failure.IsStall()
 	}
@@ -126,7 +127,7 @@ func (j job) record(ctx context.Context, past *pastFailure) (recording, error) {
 		const remark = "This failure didn't repeat, so you are seeing the recording of the run that failed."
 		return past.recording(j.test, remark)
 	}
-	r := recording{page: filepath.Join(j.dir, simtest.HTMLFile), test: j.test, headline: o.headline}
+	r := recording{page: filepath.Join(j.dir, result.HTMLFile), test: j.test, headline: o.headline}
 	switch {
 	case o.passed:
 		r.page, err = j.drawPass(ctx)
@@ -152,8 +153,8 @@ func (o *outcome) isLike(past *pastFailure) bool {
 // drawPass repeats the first run of a test that has passed, and returns the path of its diagram. The file is missing if
 // the test has no runs.
 func (j job) drawPass(ctx context.Context) (page string, err error) {
-	page = filepath.Join(j.dir, simtest.PassedFile)
-	j.stretch = &simtest.Stretch{First: true}
+	page = filepath.Join(j.dir, result.PassedFile)
+	j.stretch = &order.Stretch{First: true}
 	for _, j.show = range []bool{true, false} { // reading the nodes calls the student's code, which may change the run
 		if _, err := j.run(ctx); err != nil {
 			return "", err

@@ -13,6 +13,8 @@ import (
 
 	"distlabs/labrpc/internal/project"
 	"distlabs/labrpc/internal/tried"
+	"distlabs/labrpc/order"
+	"distlabs/labrpc/result"
 	"distlabs/labrpc/simtest"
 	"distlabs/labrpc/tool/testrun"
 )
@@ -207,7 +209,7 @@ func (f *finding) repeats() bool { return f.Failed > 0 || f.Repeated == 0 }
 
 // ranTooLong reports whether the run was stopped because it did not end.
 func (f *finding) ranTooLong() bool {
-	return f.Failure != nil && (f.Failure.Cause == simtest.Stalled || f.Failure.Cause == simtest.Budget)
+	return f.Failure != nil && (f.Failure.Cause == result.Stalled || f.Failure.Cause == result.Budget)
 }
 
 // complete adds the story of a run that has panicked, and writes the files of a schedule that has failed again.
@@ -216,7 +218,7 @@ func (f *finding) complete(p *testrun.Process) error {
 		return nil
 	}
 	for n := len(f.Steps) - 1; f.Crash != "" && n >= 0; n-- {
-		before, err := p.Ask(simtest.Request{Seed: f.Seed, Steps: f.Steps[:n]})
+		before, err := p.Ask(order.Request{Seed: f.Seed, Steps: f.Steps[:n]})
 		if err != nil {
 			return err
 		}
@@ -246,7 +248,7 @@ func (f *finding) write(page []byte, added shortFiles) error {
 	if err := added.write(f.folder()); err != nil {
 		return err
 	}
-	diagram := filepath.Join(f.folder(), simtest.ShortFile)
+	diagram := filepath.Join(f.folder(), result.ShortFile)
 	os.Remove(diagram) // left by an earlier finding
 	if page != nil {
 		if err := os.WriteFile(diagram, f.lab.withCode(page), 0o666); err != nil {

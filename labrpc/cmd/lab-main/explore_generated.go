@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/result"
 	"distlabs/labrpc/tool/testrun"
 )
 
@@ -34,11 +34,11 @@ func splitGenerated(tests []string) (generated, others []string) {
 }
 
 // generatedSteps returns the number of generated steps in a result, which may be nil.
-func generatedSteps(r *simtest.Result) int64 {
+func generatedSteps(r *result.Result) int64 {
 	if r == nil {
 		return 0
 	}
-	return r.Counts[simtest.GeneratedSteps]
+	return r.Counts[result.GeneratedSteps]
 }
 
 // A generation runs generated tests with consecutive seeds. Of the runs that fail, it selects the first, so that the

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"time"
 
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/order"
 	"distlabs/labrpc/tool/testrun"
 )
 
@@ -52,7 +52,7 @@ func (s session) follow(ctx context.Context, l lab, bin *binary, tests []string,
 func (l lab) violation(schedule testrun.Named, p *testrun.Process) (seenOnce *finding, err error) {
 	defer p.Stop()
 	for n := range uint64(seedsPerSchedule) {
-		a, err := p.Ask(simtest.Request{Seed: schedule.Seed + n, Steps: schedule.Steps})
+		a, err := p.Ask(order.Request{Seed: schedule.Seed + n, Steps: schedule.Steps})
 		if err != nil || a.Misfit != "" {
 			return seenOnce, nil
 		}

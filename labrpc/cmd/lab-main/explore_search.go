@@ -10,7 +10,8 @@ import (
 	"time"
 
 	"distlabs/labrpc/explore"
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/order"
+	"distlabs/labrpc/result"
 	"distlabs/labrpc/tool/testrun"
 )
 
@@ -59,7 +60,7 @@ func failingIn(p *testrun.Process, a testrun.Response) *failing {
 func (f *failing) record() *testrun.Record {
 	r := &testrun.Record{Exit: 1, Errors: f.Crash, Diagram: f.diagram}
 	if f.Failure != nil {
-		r.Results = []simtest.Result{{Test: f.test, Seed: f.Seed, Failure: f.Failure}}
+		r.Results = []result.Result{{Test: f.test, Seed: f.Seed, Failure: f.Failure}}
 	}
 	return r
 }
@@ -134,7 +135,7 @@ func (s *search) over(number int) bool {
 func (s *search) left() time.Duration { return s.limit - time.Since(s.began) }
 
 // run runs a batch.
-func (s *search) run(p *testrun.Process, number int, q simtest.Request) {
+func (s *search) run(p *testrun.Process, number int, q order.Request) {
 	for q.Runs > 0 {
 		q.Limit = min(maxRequestTime, s.left())
 		a, err := p.Ask(q)
@@ -171,7 +172,7 @@ func (s *search) record(p *testrun.Process, number int, a testrun.Response, err 
 			s.states[test][state] = true
 		}
 	}
-	failed := a.Crash != "" || a.Failure != nil && a.Failure.Cause != simtest.Undecided
+	failed := a.Crash != "" || a.Failure != nil && a.Failure.Cause != result.Undecided
 	if failed && (s.found == nil || number < s.found.batch) {
 		s.found = failingIn(p, a)
 		s.found.batch = number
@@ -192,7 +193,7 @@ const (
 // shorten shortens a schedule that fails.
 func shorten(p *testrun.Process, a testrun.Response) testrun.Response {
 	if a.Crash == "" {
-		short, err := p.Ask(simtest.Request{
+		short, err := p.Ask(order.Request{
 			Seed:   a.Seed,
 			Steps:  a.Steps,
 			Shrink: shrinkBudget,
@@ -207,7 +208,7 @@ func shorten(p *testrun.Process, a testrun.Response) testrun.Response {
 	}
 	began, seed := time.Now(), a.Seed
 	for range crashCandidates {
-		b, err := p.Ask(simtest.Request{Seed: seed + 1, Runs: testrun.Turn, Limit: maxRequestTime})
+		b, err := p.Ask(order.Request{Seed: seed + 1, Runs: testrun.Turn, Limit: maxRequestTime})
 		if err != nil || time.Since(began) > maxShortening/4 {
 			break
 		}
@@ -220,7 +221,7 @@ func shorten(p *testrun.Process, a testrun.Response) testrun.Response {
 		if time.Since(began) > maxShortening {
 			return nil, false, crashShrinkRuns
 		}
-		b, err := p.Ask(simtest.Request{Seed: a.Seed, Steps: steps})
+		b, err := p.Ask(order.Request{Seed: a.Seed, Steps: steps})
 		same := err == nil && samePanic(a.Crash, b.Crash)
 		if same {
 			a.Crash = b.Crash // the nodes and goroutines of the shorter run

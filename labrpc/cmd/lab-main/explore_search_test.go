@@ -12,6 +12,7 @@ import (
 
 	"distlabs/labrpc"
 	"distlabs/labrpc/explore"
+	"distlabs/labrpc/order"
 	"distlabs/labrpc/simtest"
 	"distlabs/labrpc/tool/testrun"
 	"distlabs/labrpc/trace"
@@ -92,7 +93,7 @@ func TestLimit(t *testing.T) {
 	require.NoError(t, err)
 	p := &testrun.Process{Test: "TestAnyRequests", Binary: binary, Dir: t.TempDir()}
 	defer p.Stop()
-	a, err := p.Ask(simtest.Request{Seed: 1, Runs: 1 << 30, Limit: 50 * time.Millisecond})
+	a, err := p.Ask(order.Request{Seed: 1, Runs: 1 << 30, Limit: 50 * time.Millisecond})
 	require.NoError(t, err)
 	require.Nil(t, a.Failure)
 	require.Positive(t, a.Runs)
@@ -104,12 +105,12 @@ func TestFailsLater(t *testing.T) {
 	require.NoError(t, err)
 	always := &testrun.Process{Test: "TestThreeRequests", Binary: binary, Dir: t.TempDir()}
 	defer always.Stop()
-	found, err := always.Ask(simtest.Request{Seed: 1, Runs: 100})
+	found, err := always.Ask(order.Request{Seed: 1, Runs: 100})
 	require.NoError(t, err)
 	require.NotNil(t, found.Failure)
 	later := &testrun.Process{Test: "TestThreeAfterAll", Binary: binary, Dir: t.TempDir()}
 	defer later.Stop()
-	short, err := later.Ask(simtest.Request{Seed: found.Seed, Steps: found.Steps, Shrink: shrinkBudget})
+	short, err := later.Ask(order.Request{Seed: found.Seed, Steps: found.Steps, Shrink: shrinkBudget})
 	require.NoError(t, err)
 	require.NotNil(t, short.Failure)
 	require.LessOrEqual(t, len(short.Steps), 8, "four requests")
@@ -144,7 +145,7 @@ func TestHang(t *testing.T) {
 		{Kind: explore.Act, Method: "first"},
 		{Kind: explore.Act, Method: "second", At: time.Millisecond},
 	}
-	short, err := p.Ask(simtest.Request{Steps: steps, Shrink: 20_000})
+	short, err := p.Ask(order.Request{Steps: steps, Shrink: 20_000})
 	require.NoError(t, err)
 	require.NotNil(t, short.Failure)
 	require.Equal(t, "AtMost", short.Failure.Rule)
@@ -173,7 +174,7 @@ func TestPanicWithoutRepetition(t *testing.T) {
 	require.NoError(t, err)
 	p := &testrun.Process{Test: "TestPanicsOnce", Binary: binary, Dir: t.TempDir()}
 	defer p.Stop()
-	a, err := p.Ask(simtest.Request{Seed: 1, Runs: 3})
+	a, err := p.Ask(order.Request{Seed: 1, Runs: 3})
 	require.NoError(t, err)
 	require.Contains(t, a.Crash, "the folder is empty")
 	f := &finding{lab: lab{out: t.TempDir()}, test: p.Test, Response: shorten(p, a)}
@@ -186,13 +187,13 @@ func TestProcessOfShorteningEnds(t *testing.T) {
 	binary, err := os.Executable()
 	require.NoError(t, err)
 	p := &testrun.Process{Test: "TestThreeRequests", Binary: binary, Dir: t.TempDir()}
-	found, err := p.Ask(simtest.Request{Seed: 1, Runs: 100})
+	found, err := p.Ask(order.Request{Seed: 1, Runs: 100})
 	require.NoError(t, err)
 	s := &search{found: &failing{Response: found, test: p.Test}, start: func(string) *testrun.Process { return p }}
 	f, err := s.shorten(lab{out: t.TempDir()})
 	require.NoError(t, err)
 	require.True(t, f.repeats())
-	_, err = p.Ask(simtest.Request{})
+	_, err = p.Ask(order.Request{})
 	require.ErrorContains(t, err, "stopped")
 }
 

@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"distlabs/labrpc/lint"
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/result"
 	"distlabs/labrpc/stack"
 	"distlabs/labrpc/tool/testrun"
 )
@@ -91,7 +91,7 @@ func TestRacesAreTheStudentsOnlyIfTheirCodeTouchesTheVariable(t *testing.T) {
 		name:   "one in a Call that sends the variable",
 		output: report(yourWrite, callRead, made),
 		yours:  true,
-		lines:  [][]string{{put, ask, simtest.CallReadsLater}},
+		lines:  [][]string{{put, ask, result.CallReadsLater}},
 	}, {
 		name:   "both in the harness",
 		output: report(harnessWrite, harnessRead, made),

@@ -13,7 +13,7 @@ import (
 	"distlabs/labrpc/course"
 	"distlabs/labrpc/files"
 	"distlabs/labrpc/internal/project"
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/result"
 )
 
 // explainedFile marks the folder of the failure that a command explained. That failure need not have the newest trace,
@@ -57,7 +57,7 @@ func findFailureFolder(s session, names []string) (string, error) {
 	if len(names) == 1 && files.Exists(path) && !isTested {
 		found, err := lastFailure([]string{path})
 		if err == nil && found == "" {
-			err = fmt.Errorf("there is no %s in %s or its subfolders", simtest.TraceFile, path)
+			err = fmt.Errorf("there is no %s in %s or its subfolders", result.TraceFile, path)
 		}
 		return found, err
 	}
@@ -106,13 +106,13 @@ func (f savedFailure) trace() (string, error) {
 	if f.file != "" && !isDiagram(f.file) {
 		return f.file, nil
 	}
-	if path := filepath.Join(f.dir, simtest.TraceFile); files.Exists(path) {
+	if path := filepath.Join(f.dir, result.TraceFile); files.Exists(path) {
 		return path, nil
 	}
 	if output := filepath.Join(f.dir, outputFile); files.Exists(output) {
 		return "", fmt.Errorf("the last failure left no trace; the test's output is in %s", output)
 	}
-	if diagram := filepath.Join(f.dir, simtest.ShortFile); files.Exists(diagram) {
+	if diagram := filepath.Join(f.dir, result.ShortFile); files.Exists(diagram) {
 		return "", fmt.Errorf("only a random schedule has failed, and its events are in the diagram %s", diagram)
 	}
 	return "", errors.New("the last failure left no trace")
@@ -127,7 +127,7 @@ func lastFailure(dirs []string) (found string, err error) {
 			if errors.Is(err, fs.ErrNotExist) {
 				return nil
 			}
-			if err != nil || d.Name() != simtest.TraceFile && d.Name() != explainedFile {
+			if err != nil || d.Name() != result.TraceFile && d.Name() != explainedFile {
 				return err
 			}
 			info, err := d.Info()

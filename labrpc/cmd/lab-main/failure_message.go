@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"distlabs/labrpc/internal/say"
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/result"
 	"distlabs/labrpc/tool/testrun"
 )
 
@@ -24,7 +24,7 @@ type message struct {
 // lines returns the headline and the details.
 func (m message) lines() []string { return append([]string{m.headline}, m.details...) }
 
-func recordedMessage(f *simtest.Failure) message {
+func recordedMessage(f *result.Failure) message {
 	return message{
 		rule:     f.Rule,
 		text:     f.Text,
@@ -32,7 +32,7 @@ func recordedMessage(f *simtest.Failure) message {
 		details:  slices.Clone(f.Detail),
 		why:      f.Why,
 		advice:   f.Advice,
-		isRule:   f.Cause == simtest.Violation,
+		isRule:   f.Cause == result.Violation,
 	}
 }
 
@@ -50,7 +50,7 @@ func (l lab) deathMessage(dead *testrun.Death) message {
 
 // assertionMessage returns the message of a test that has printed some lines and failed.
 func assertionMessage(printed []string) message {
-	m := message{rule: simtest.Assertion, text: "the test failed", headline: "The test failed.", details: printed}
+	m := message{rule: result.Assertion, text: "the test failed", headline: "The test failed.", details: printed}
 	if len(printed) > 0 {
 		m.text = printed[0]
 		m.headline = "The test failed. It printed:"
@@ -62,13 +62,13 @@ func assertionMessage(printed []string) message {
 func (l lab) raceMessage(races []testrun.Race) message {
 	first := races[0]
 	m := message{
-		rule:     simtest.DataRace,
+		rule:     result.DataRace,
 		text:     first.Text(),
-		headline: simtest.DataRace + ": " + first.Text(),
+		headline: result.DataRace + ": " + first.Text(),
 		details:  first.Lines(l.position),
 	}
 	if first.Yours {
-		m.why = simtest.Protect
+		m.why = result.Protect
 	}
 	if more := len(races) - 1; more > 0 {
 		m.details = append(m.details, "The race detector also "+

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"distlabs/labrpc/internal/say"
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/result"
 )
 
 // notes collects the remarks that cost no points from many runs. It holds one note for each rule.
@@ -13,7 +13,7 @@ type notes []*note
 
 // A note is the first remark about a rule, with all tests that have made one.
 type note struct {
-	simtest.Note
+	result.Note
 	run   string // the first test, with its seed if that is not the usual one
 	tests []string
 }
@@ -26,7 +26,7 @@ func (n *notes) addOutcome(o *outcome) {
 }
 
 // add adds the remarks of a run. seed is nil for the usual one.
-func (n *notes) add(test string, seed *uint64, remarks []simtest.Note) {
+func (n *notes) add(test string, seed *uint64, remarks []result.Note) {
 	for _, remark := range remarks {
 		at := slices.IndexFunc(*n, func(known *note) bool { return known.Rule == remark.Rule })
 		if at < 0 {

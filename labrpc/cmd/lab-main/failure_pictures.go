@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"distlabs/labrpc/files"
-	"distlabs/labrpc/internal/screen"
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/order"
+	"distlabs/labrpc/result"
 	"distlabs/labrpc/trace"
 )
 
@@ -26,14 +26,14 @@ const mostToRepeatUnread = 3 * time.Second
 
 // watch repeats a failed run, and replaces its diagram. It returns the facts of the repetition, and the processor time
 // that it took. If the repetition fails in another way, the outcome stays as it is, and the facts are nil.
-func (o *outcome) watch() (facts *screen.Facts, used time.Duration) {
-	page := filepath.Join(o.job.dir, simtest.HTMLFile)
+func (o *outcome) watch() (facts *result.Facts, used time.Duration) {
+	page := filepath.Join(o.job.dir, result.HTMLFile)
 	diagram, _ := os.ReadFile(page) // without it, the window is the beginning of the run
 	j := o.job
 	j.dir = filepath.Join(o.job.dir, "watched")
 	j.seed = &o.best.Seed
 	j.watch = true
-	j.stretch = &simtest.Stretch{Test: o.best.Test, Run: o.best.Run, Window: trace.WindowOf(diagram)}
+	j.stretch = &order.Stretch{Test: o.best.Test, Run: o.best.Run, Window: trace.WindowOf(diagram)}
 	defer files.RemoveAll(j.dir)
 	for j.show = trace.IsUnread(diagram); ; j.show = false {
 		again, err := j.run(context.Background())
@@ -42,7 +42,7 @@ func (o *outcome) watch() (facts *screen.Facts, used time.Duration) {
 		}
 		used += again.Used
 		if again.best != nil && again.best.Facts != nil && o.best.Failure.Explained(again.best.Failure) {
-			if diagram, err := os.ReadFile(filepath.Join(j.dir, simtest.HTMLFile)); err == nil {
+			if diagram, err := os.ReadFile(filepath.Join(j.dir, result.HTMLFile)); err == nil {
 				os.WriteFile(page, j.lab.withCode(diagram), 0o666) // or the old one stays
 			}
 			return again.best.Facts, used
@@ -69,7 +69,7 @@ func readOthers(all []*outcome, explained *outcome) {
 		if o == explained || !o.isRecorded || !o.canBeWatched() || watchingFactor*o.Used > left {
 			continue
 		}
-		diagram, err := os.ReadFile(filepath.Join(o.job.dir, simtest.HTMLFile))
+		diagram, err := os.ReadFile(filepath.Join(o.job.dir, result.HTMLFile))
 		if err != nil || !trace.IsUnread(diagram) {
 			continue
 		}

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"distlabs/labrpc/lint"
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/result"
 	"distlabs/labrpc/stack"
 )
 
@@ -55,7 +55,7 @@ func (o *outcome) like(p *outcome) bool {
 
 // panicked reports whether the code under test has panicked.
 func (o *outcome) panicked() bool {
-	return o.rule == stack.Panic || o.failure().Cause == simtest.Panicked
+	return o.rule == stack.Panic || o.failure().Cause == result.Panicked
 }
 
 var position = regexp.MustCompile(`[\w.-]+\.go:\d+`)
@@ -69,9 +69,9 @@ func (o *outcome) positions() []string {
 func (o *outcome) firstPosition() string { return position.FindString(strings.Join(o.lines(), "\n")) }
 
 // failure returns the failure that the run has recorded, or a zero one.
-func (o *outcome) failure() simtest.Failure {
+func (o *outcome) failure() result.Failure {
 	if o.best == nil || o.best.Failure == nil {
-		return simtest.Failure{}
+		return result.Failure{}
 	}
 	return *o.best.Failure
 }
@@ -87,7 +87,7 @@ func explainsMore(a, b *outcome) int {
 
 // unknownLines returns how many accesses have no line, if the failure is a data race.
 func (o *outcome) unknownLines() int {
-	if o.rule == simtest.DataRace && o.lookup {
+	if o.rule == result.DataRace && o.lookup {
 		return 1
 	}
 	return 0
@@ -102,14 +102,14 @@ func (o *outcome) vagueness() int {
 	switch {
 	case o.panicked() && strings.Contains(o.headline, " out of range"):
 		return 1 // the index may be wrong because a rule was violated before; a violation comes first
-	case o.panicked(), o.rule == simtest.DataRace, f.Cause == simtest.Misuse,
-		f.Cause == simtest.Refused, f.Cause == simtest.Stalled, f.Rule == simtest.EndlessLoop:
+	case o.panicked(), o.rule == result.DataRace, f.Cause == result.Misuse,
+		f.Cause == result.Refused, f.Cause == result.Stalled, f.Rule == result.EndlessLoop:
 		return 0 // it names the line
-	case f.Cause == simtest.Violation && hasPauses(o.job.test):
+	case f.Cause == result.Violation && hasPauses(o.job.test):
 		return 3 // its screen quotes the pauses, which are beside the point if a run without them fails too
-	case f.Cause == simtest.Violation && (!f.Liveness || o.at() <= fewEvents):
+	case f.Cause == result.Violation && (!f.Liveness || o.at() <= fewEvents):
 		return 1
-	case f.Cause == simtest.Violation, f.Cause == simtest.Asserted:
+	case f.Cause == result.Violation, f.Cause == result.Asserted:
 		return 2
 	}
 	return 4
@@ -134,7 +134,7 @@ func explained(all []*outcome, found []lint.Finding) string {
 	}
 	f := likely[0]
 	if isCertain {
-		return fmt.Sprintf("the problem at %s:%d caused %s", f.File, f.Line, simtest.StoppedClock)
+		return fmt.Sprintf("the problem at %s:%d caused %s", f.File, f.Line, result.StoppedClock)
 	}
 	return fmt.Sprintf("%s at %s:%d may explain a failure", f.Rule, f.File, f.Line)
 }
@@ -149,7 +149,7 @@ func likelyCauses(all []*outcome, found []lint.Finding) (likely []lint.Finding, 
 				continue
 			}
 			place := fmt.Sprintf("%s:%d", path.Base(f.File), f.Line)
-			if o.rule == simtest.StoppedClock && slices.Contains(o.positions(), place) {
+			if o.rule == result.StoppedClock && slices.Contains(o.positions(), place) {
 				return []lint.Finding{f}, true
 			}
 			if f.Rule == lint.HandlerWaits {
@@ -170,7 +170,7 @@ func canCause(f lint.Finding, o *outcome) bool {
 	case o.passed || o.excused:
 		return false
 	case f.Rule == lint.HandlerWaits:
-		return o.vagueness() > 0 && !o.job.lab.isProject() || o.rule == simtest.StoppedClock
+		return o.vagueness() > 0 && !o.job.lab.isProject() || o.rule == result.StoppedClock
 	}
 	return lint.Explains(f.Rule, o.rule)
 }

@@ -10,7 +10,7 @@ import (
 
 	"distlabs/labrpc/internal/project"
 	"distlabs/labrpc/lint"
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/result"
 	"distlabs/labrpc/stack"
 	"distlabs/labrpc/tool/testrun"
 	"distlabs/labrpc/trace"
@@ -18,7 +18,7 @@ import (
 
 // failed returns the outcome of a test with this failure. A failure without a rule is a panic that ended the
 // process.
-func failed(test string, f simtest.Failure, lines ...string) *outcome {
+func failed(test string, f result.Failure, lines ...string) *outcome {
 	o := &outcome{job: job{lab: fakeLab, bin: &binary{dir: fakeLab.dir}, test: test}}
 	o.message = message{rule: f.Rule, why: f.Why}
 	if lines != nil {
@@ -27,26 +27,26 @@ func failed(test string, f simtest.Failure, lines ...string) *outcome {
 	if f.Rule == "" {
 		o.rule = stack.Panic
 	} else {
-		o.best = &simtest.Result{Failure: &f, Events: 150}
+		o.best = &result.Result{Failure: &f, Events: 150}
 	}
 	return o
 }
 
 // The failure that explains most comes first.
 func TestFailuresAreSorted(t *testing.T) {
-	violation := func(rule string) simtest.Failure {
-		return simtest.Failure{Cause: simtest.Violation, Rule: rule, Why: "a reason"}
+	violation := func(rule string) result.Failure {
+		return result.Failure{Cause: result.Violation, Rule: rule, Why: "a reason"}
 	}
-	after := func(events int64, test string, f simtest.Failure) *outcome {
+	after := func(events int64, test string, f result.Failure) *outcome {
 		o := failed(test, f)
 		o.best.Events = events
 		return o
 	}
 	progress := violation("Progress")
 	progress.Liveness = true
-	asserted := simtest.Failure{Cause: simtest.Asserted, Rule: simtest.Assertion}
-	handler := simtest.Failure{Cause: simtest.Panicked, Rule: simtest.HandlerPanic, Why: "a reason"}
-	timeout := failed("TestTimeout", simtest.Failure{Rule: stack.Timeout}, "Timeout")
+	asserted := result.Failure{Cause: result.Asserted, Rule: result.Assertion}
+	handler := result.Failure{Cause: result.Panicked, Rule: result.HandlerPanic, Why: "a reason"}
+	timeout := failed("TestTimeout", result.Failure{Rule: stack.Timeout}, "Timeout")
 	timeout.best = nil
 	const outOfRange = "Panic: index out of range [3] with length 0"
 
@@ -63,14 +63,14 @@ func TestFailuresAreSorted(t *testing.T) {
 			timeout,
 			failed("TestLive", progress),
 			failed("TestSafe", violation("Order")),
-			failed("TestPanics", simtest.Failure{}, "Panic: boom", "at a.go:3, in F"),
+			failed("TestPanics", result.Failure{}, "Panic: boom", "at a.go:3, in F"),
 		},
 		want: "TestPanics|TestSafe|TestLive|TestTimeout",
 	}, {
 		name: "a rule, then an index that may be wrong for this reason, then liveness",
 		all: []*outcome{
 			failed("TestLive", progress),
-			failed("TestPanics", simtest.Failure{}, outOfRange, "at a.go:3, in F"),
+			failed("TestPanics", result.Failure{}, outOfRange, "at a.go:3, in F"),
 			failed("TestSafe", violation("Order")),
 		},
 		want: "TestSafe|TestPanics|TestLive",
@@ -106,9 +106,9 @@ func TestFailuresAreSorted(t *testing.T) {
 	}, {
 		name: "panics at the same line with different values",
 		all: []*outcome{
-			failed("TestA", simtest.Failure{}, outOfRange, "at a.go:3, in F"),
-			failed("TestB", simtest.Failure{}, "Panic: index out of range [4] with length 0", "at a.go:3, in F"),
-			failed("TestC", simtest.Failure{}, outOfRange, "at a.go:5, in G"),
+			failed("TestA", result.Failure{}, outOfRange, "at a.go:3, in F"),
+			failed("TestB", result.Failure{}, "Panic: index out of range [4] with length 0", "at a.go:3, in F"),
+			failed("TestC", result.Failure{}, outOfRange, "at a.go:5, in G"),
 		},
 		want: "TestA TestB|TestC",
 	}, {
@@ -184,9 +184,9 @@ func TestTooSlowForTheRaceDetector(t *testing.T) {
 // Only one failure is explained, above the summary. The others are counted.
 func TestOneFailureIsExplained(t *testing.T) {
 	panicked := func(test string) *outcome {
-		return failed(test, simtest.Failure{}, "Panic: boom", "at a.go:3, in F")
+		return failed(test, result.Failure{}, "Panic: boom", "at a.go:3, in F")
 	}
-	other := failed("TestD", simtest.Failure{Cause: simtest.Violation, Rule: "Order"}, "Order violated")
+	other := failed("TestD", result.Failure{Cause: result.Violation, Rule: "Order"}, "Order violated")
 	all := []*outcome{other, panicked("TestA"), {passed: true}, panicked("TestB"), panicked("TestC")}
 	var out strings.Builder
 	s := session{out: &out, failures: &failures{tests: all}}
@@ -202,8 +202,8 @@ func TestWarningsThatExplainFailures(t *testing.T) {
 	warning := func(rule string) lint.Finding {
 		return lint.Finding{File: "lab1-fake/fake.go", Line: 7, Rule: rule, Warning: true}
 	}
-	stopped := simtest.Failure{Cause: simtest.Stalled, Rule: simtest.StoppedClock}
-	progress := simtest.Failure{Cause: simtest.Violation, Rule: "Progress", Liveness: true}
+	stopped := result.Failure{Cause: result.Stalled, Rule: result.StoppedClock}
+	progress := result.Failure{Cause: result.Violation, Rule: "Progress", Liveness: true}
 	inProject := failed("TestA", progress)
 	inProject.job.lab.name = project.Folder
 	const (
@@ -216,7 +216,7 @@ func TestWarningsThatExplainFailures(t *testing.T) {
 		want string
 	}{
 		{lint.HandlerWaits, failed("TestA", progress), "HandlerWaitsForCall" + likely},
-		{lint.HandlerWaits, failed("TestA", simtest.Failure{}, "Panic: boom", "at a.go:3, in F"), ""},
+		{lint.HandlerWaits, failed("TestA", result.Failure{}, "Panic: boom", "at a.go:3, in F"), ""},
 		{lint.HandlerWaits, &outcome{passed: true}, ""},
 		{lint.HandlerWaits, inProject, ""},
 		{lint.MissingUnlock, failed("TestA", progress), ""},
@@ -227,9 +227,9 @@ func TestWarningsThatExplainFailures(t *testing.T) {
 		{"CopiedMutex", failed("TestA", progress), "CopiedMutex" + likely},
 		{"TimeAsSeed", failed("TestA", progress), "TimeAsSeed" + likely},
 		{"TimeAsID", failed("TestA", stopped), ""},
-		{"TimeAsID", failed("TestA", simtest.Failure{Rule: simtest.HandlerPanic}), ""},
-		{"InfinityAsInteger", failed("TestA", simtest.Failure{}), "InfinityAsInteger" + likely},
-		{"InfinityAsInteger", failed("TestA", simtest.Failure{Rule: simtest.DataRace}), ""},
+		{"TimeAsID", failed("TestA", result.Failure{Rule: result.HandlerPanic}), ""},
+		{"InfinityAsInteger", failed("TestA", result.Failure{}), "InfinityAsInteger" + likely},
+		{"InfinityAsInteger", failed("TestA", result.Failure{Rule: result.DataRace}), ""},
 		{"GlobalRandom", failed("TestA", progress), ""},
 	} {
 		require.Equal(t, c.want, explained([]*outcome{c.o}, []lint.Finding{warning(c.rule)}), c)

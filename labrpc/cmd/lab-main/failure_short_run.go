@@ -6,7 +6,7 @@ import (
 	"path/filepath"
 	"strings"
 
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/result"
 	"distlabs/labrpc/tool/testrun"
 )
 
@@ -21,7 +21,7 @@ func processFolder() string { return filepath.Join(os.TempDir(), "lab-explore-"+
 type shortFiles map[string][]byte
 
 // shortFilesOf reads the files of the last run of a process, which has ended with the failure f. f may be nil.
-func shortFilesOf(p *testrun.Process, f *simtest.Failure) shortFiles {
+func shortFilesOf(p *testrun.Process, f *result.Failure) shortFiles {
 	if f == nil {
 		return nil
 	}
@@ -45,7 +45,7 @@ func (all shortFiles) write(dir string) error {
 }
 
 // shortRunMessage returns the message about a short run's failure, with the names under which its files are saved.
-func shortRunMessage(f *simtest.Failure) message {
+func shortRunMessage(f *result.Failure) message {
 	m := recordedMessage(f)
 	for _, name := range f.Files {
 		for i, detail := range m.details {

@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/result"
 )
 
 func TestSourceOfAFailure(t *testing.T) {
@@ -22,12 +22,12 @@ func TestSourceOfAFailure(t *testing.T) {
 		require.NoError(t, os.MkdirAll(filepath.Dir(file), 0o777))
 		require.NoError(t, os.WriteFile(file, []byte(code), 0o666))
 	}
-	sourceOf := func(test string, r *simtest.Result) (string, []string) {
+	sourceOf := func(test string, r *result.Result) (string, []string) {
 		o := outcome{job: job{lab: l, test: test}, best: r, isRecorded: r != nil}
 		place, comment := o.source()
 		return filepath.ToSlash(place), comment
 	}
-	for want, r := range map[string]*simtest.Result{
+	for want, r := range map[string]*result.Result{
 		"lab0-toy/toy_test.go:6":                      nil, // the process has died
 		"lab0-toy/toy_test.go:7":                      {Run: 1, Place: "toy_test.go:7"},
 		"lab0-toy/toy_test.go:9 (run 2 of this test)": {Run: 2, Place: "toy_test.go:9"},
@@ -39,7 +39,7 @@ func TestSourceOfAFailure(t *testing.T) {
 		require.Equal(t, []string{"A node joins.", "In run 2, it leaves.\n"}, comment)
 	}
 
-	place, comment := sourceOf("TestHidden0A", &simtest.Result{Run: 2, Place: "toy_test.go:4"})
+	place, comment := sourceOf("TestHidden0A", &result.Result{Run: 2, Place: "toy_test.go:4"})
 	require.Empty(t, place, "a public file has the same name")
 	require.Empty(t, comment)
 }

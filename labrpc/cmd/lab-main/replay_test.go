@@ -9,7 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/result"
 )
 
 func TestReplayStopsAfterTwoSlowFailures(t *testing.T) {
@@ -33,7 +33,7 @@ func TestReplayStopsAfterTwoSlowFailures(t *testing.T) {
 		run := func(_ context.Context, number int) (*outcome, error) {
 			started.Add(1)
 			kind := c.runs[min(number, len(c.runs))-1]
-			o := failed("TestA", simtest.Failure{Cause: simtest.Violation, Rule: "Order"}, "Order violated")
+			o := failed("TestA", result.Failure{Cause: result.Violation, Rule: "Order"}, "Order violated")
 			o.job.dir = t.TempDir()
 			o.passed = kind == '.'
 			if kind != 'f' {

@@ -6,7 +6,7 @@ import (
 	"path/filepath"
 
 	"distlabs/labrpc/files"
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/result"
 	"distlabs/labrpc/stack"
 )
 
@@ -48,11 +48,11 @@ func (o *outcome) moveTo(dir string) error {
 // lacksTrace reports whether a test failed without leaving a trace, although a second run could record one.
 func (o *outcome) lacksTrace() bool {
 	switch {
-	case o.passed || o.excused || files.Exists(filepath.Join(o.job.dir, simtest.TraceFile)):
+	case o.passed || o.excused || files.Exists(filepath.Join(o.job.dir, result.TraceFile)):
 		return false
-	case o.rule == simtest.DataRace: // a diagram doesn't show a race
+	case o.rule == result.DataRace: // a diagram doesn't show a race
 		return false
-	case o.rule == simtest.Assertion || o.rule == stack.Timeout:
+	case o.rule == result.Assertion || o.rule == stack.Timeout:
 		return o.diedInRun || o.best != nil // otherwise the test has no network
 	}
 	return true // a crash; in a generated run, it leaves no files at all

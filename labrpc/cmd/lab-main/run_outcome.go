@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"distlabs/labrpc/files"
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/result"
 	"distlabs/labrpc/stack"
 	"distlabs/labrpc/tool/testrun"
 )
@@ -18,9 +18,9 @@ type outcome struct {
 	job job
 	testrun.Record
 
-	seed    *uint64           // the seed from the trace, if the run ended without a result; may be nil
-	results []*simtest.Result // one, or one for each subtest
-	best    *simtest.Result   // the shortest that failed, else the first; nil if none
+	seed    *uint64          // the seed from the trace, if the run ended without a result; may be nil
+	results []*result.Result // one, or one for each subtest
+	best    *result.Result   // the shortest that failed, else the first; nil if none
 
 	diedInRun bool // the process ended in the middle of a simulated run
 
@@ -46,13 +46,13 @@ func (o *outcome) decide() {
 	races := l.racesIn(&o.Record)
 	o.race = len(races) > 0
 	o.lookup = o.race && races[0].Lookup != nil
-	failure := (*simtest.Failure)(nil)
+	failure := (*result.Failure)(nil)
 	if o.best != nil {
 		failure = o.best.Failure
 	}
 	dead := o.Death(l.code())
 	timedOut := dead != nil && dead.Rule == stack.Timeout
-	outOfTime := failure != nil && (failure.Cause == simtest.Undecided || failure.Rule == simtest.RealBudget)
+	outOfTime := failure != nil && (failure.Cause == result.Undecided || failure.Rule == result.RealBudget)
 	late := timedOut || outOfTime
 	if late {
 		o.traffic = o.readTraffic()
@@ -69,7 +69,7 @@ func (o *outcome) decide() {
 	case failure != nil && !o.best.Passed && !vague(failure, o.race):
 		o.message = recordedMessage(failure)
 		o.isRecorded = true
-		if failure.Cause == simtest.Asserted {
+		if failure.Cause == result.Asserted {
 			o.details = append(o.details, printedBefore(failure, o.Output)...)
 		}
 	case dead != nil:
@@ -82,7 +82,7 @@ func (o *outcome) decide() {
 	}
 	o.excused = o.job.passedBefore && !o.race
 	o.late = o.excused && late
-	if o.race && races[0].Yours && o.rule != simtest.DataRace {
+	if o.race && races[0].Yours && o.rule != result.DataRace {
 		race := l.raceMessage(races)
 		o.details = append(o.details, "There is also a "+race.headline)
 		for _, line := range race.details {
@@ -96,14 +96,14 @@ func (o *outcome) decide() {
 func (o *outcome) readTraffic() string {
 	path := filepath.Join(o.job.dir, testrun.TraceFile)
 	if !files.Exists(path) {
-		path = filepath.Join(o.job.dir, simtest.TraceFile)
+		path = filepath.Join(o.job.dir, result.TraceFile)
 	}
 	events, _ := readEnd(path, maxDrawnBytes) // the test may have no network
 	return events.Traffic()
 }
 
 // printedBefore returns the lines that a test has printed before package simtest has printed its failure.
-func printedBefore(f *simtest.Failure, log string) (lines []string) {
+func printedBefore(f *result.Failure, log string) (lines []string) {
 	for _, line := range failureLines(log) {
 		if strings.TrimSpace(line) == f.Headline() {
 			break
@@ -117,8 +117,8 @@ func printedBefore(f *simtest.Failure, log string) (lines []string) {
 
 // vague reports whether the run has recorded a failure without the reason. The output of
 // the race detector or of the test contains it.
-func vague(f *simtest.Failure, race bool) bool {
-	return f.Rule == simtest.DataRace || f.Rule == simtest.Assertion && race
+func vague(f *result.Failure, race bool) bool {
+	return f.Rule == result.DataRace || f.Rule == result.Assertion && race
 }
 
 // stuck reports whether the run hung, which takes long.
@@ -126,11 +126,11 @@ func (o *outcome) stuck() bool {
 	if o.passed {
 		return false
 	}
-	return o.rule == stack.Timeout || o.failure().Cause == simtest.Stalled || o.failure().Rule == simtest.RealBudget
+	return o.rule == stack.Timeout || o.failure().Cause == result.Stalled || o.failure().Rule == result.RealBudget
 }
 
 // spins reports whether a goroutine has run without end. It takes many seconds to be certain of this.
-func (o *outcome) spins() bool { return o.rule == simtest.BusyLoop || o.rule == simtest.TinySleeps }
+func (o *outcome) spins() bool { return o.rule == result.BusyLoop || o.rule == result.TinySleeps }
 
 // replayCommand returns the command that reproduces the failure.
 func (o *outcome) replayCommand() string { return o.command("replay") }

@@ -9,7 +9,7 @@ import (
 	"slices"
 
 	"distlabs/labrpc/files"
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/result"
 	"distlabs/labrpc/tool/testrun"
 )
 
@@ -71,8 +71,8 @@ func suspectsOf(seen *testrun.Record, seeds []uint64) []uint64 {
 }
 
 // firstFailed returns the first result of a process that has not passed, or nil.
-func firstFailed(r *testrun.Record) *simtest.Result {
-	if i := slices.IndexFunc(r.Results, func(r simtest.Result) bool { return !r.Passed }); i >= 0 {
+func firstFailed(r *testrun.Record) *result.Result {
+	if i := slices.IndexFunc(r.Results, func(r result.Result) bool { return !r.Passed }); i >= 0 {
 		return &r.Results[i]
 	}
 	return nil
@@ -118,7 +118,7 @@ func (j job) asSeen(seen *testrun.Record) (*outcome, error) {
 	}
 	o := &outcome{job: j, Record: *seen, best: firstFailed(seen)}
 	o.decide()
-	tooSlow := seen.Slow || o.stuck() && o.rule != simtest.StoppedClock
+	tooSlow := seen.Slow || o.stuck() && o.rule != result.StoppedClock
 	if o.passed || tooSlow || o.failure().Cause.Ours() {
 		return nil, nil
 	}
@@ -127,9 +127,9 @@ func (j job) asSeen(seen *testrun.Record) (*outcome, error) {
 	}
 	err := os.MkdirAll(j.dir, 0o777)
 	for name, text := range map[string][]byte{
-		outputFile:        []byte(seen.Printed()),
-		simtest.HTMLFile:  seen.Diagram,
-		simtest.TraceFile: seen.Trace,
+		outputFile:       []byte(seen.Printed()),
+		result.HTMLFile:  seen.Diagram,
+		result.TraceFile: seen.Trace,
 	} {
 		if err == nil && len(text) > 0 {
 			err = os.WriteFile(filepath.Join(j.dir, name), text, 0o666)

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"distlabs/labrpc/internal/say"
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/result"
 )
 
 // printResult prints the result of one test in one line, with what a skipped test printed.
@@ -25,7 +25,7 @@ func (s session) printResult(o *outcome, verbose bool) {
 	s.printf("%s  %-44s %6.2fs", word, o.job.test, o.Took.Seconds())
 	if o.best != nil && o.passed {
 		s.printf("  (%s virtual)", o.best.Virtual.Round(time.Millisecond))
-	} else if !o.passed && !o.late && o.rule != simtest.Assertion {
+	} else if !o.passed && !o.late && o.rule != result.Assertion {
 		s.printf("  %s", o.rule)
 	}
 	s.printf("\n")
@@ -46,7 +46,7 @@ func (s session) printResult(o *outcome, verbose bool) {
 	for line := range strings.Lines(o.Output) {
 		s.printf("      | %s\n", strings.TrimRight(line, "\r\n"))
 	}
-	if !o.passed && !o.late && !o.isRecorded && o.rule != simtest.Assertion { // the output has the other messages
+	if !o.passed && !o.late && !o.isRecorded && o.rule != result.Assertion { // the output has the other messages
 		for _, line := range o.lines() {
 			s.printf("      %s\n", s.safe(line))
 		}

@@ -6,13 +6,13 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/result"
 	"distlabs/labrpc/tool/testrun"
 )
 
 // ranFor returns the outcome of a test that has passed in this processor time.
 func ranFor(test string, used time.Duration) *outcome {
-	return &outcome{job: job{test: test}, Record: testrun.Record{Used: used}, best: new(simtest.Result), passed: true}
+	return &outcome{job: job{test: test}, Record: testrun.Record{Used: used}, best: new(result.Result), passed: true}
 }
 
 func TestPlanSeries(t *testing.T) {

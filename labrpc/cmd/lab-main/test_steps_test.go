@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/result"
 	"distlabs/labrpc/tool/testrun"
 )
 
@@ -34,7 +34,7 @@ func TestPassingSuggestsThePartsSoFar(t *testing.T) {
 func TestPassingSaysIfSeedsWereLeftOut(t *testing.T) {
 	var out strings.Builder
 	c := testCommand{session: session{out: &out}, lab: lab{root: t.TempDir(), name: "lab6-vote"}}
-	results := []simtest.Result{{Seed: 1, Passed: true}, {Seed: 2, Passed: true}}
+	results := []result.Result{{Seed: 1, Passed: true}, {Seed: 2, Passed: true}}
 	c.summary.cutShort = []series{{test: "TestFurtherGenerated6A", seeds: 2, record: &testrun.Record{Results: results}}}
 	c.printNext()
 	require.Regexp(t, `(?s)TestFurtherGenerated6A\D+2\D+20\D.* stress lab6-vote`, out.String())

@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/result"
 	"distlabs/labrpc/tool/why"
 )
 
@@ -17,14 +17,14 @@ func TestPartsHaveTheirTables(t *testing.T) {
 	c.session.out = &out
 	st, ok := c.code.At("vote.go", 5, 0)
 	require.True(t, ok)
-	violated := &simtest.Failure{
-		Cause: simtest.Violation,
+	violated := &result.Failure{
+		Cause: result.Violation,
 		Rule:  "OneVote",
 		Text:  "two votes",
 		Why:   "A node votes once.",
 	}
-	raced := &simtest.Failure{
-		Cause:  simtest.Raced,
+	raced := &result.Failure{
+		Cause:  result.Raced,
 		Text:   "two goroutines use votes at the same time",
 		Detail: []string{"vote.go:5 changes it"},
 	}

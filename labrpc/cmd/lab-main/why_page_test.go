@@ -12,7 +12,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"distlabs/labrpc/files"
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/order"
+	"distlabs/labrpc/result"
 	"distlabs/labrpc/source"
 	"distlabs/labrpc/tool/browsertest"
 	"distlabs/labrpc/tool/leaveout"
@@ -62,18 +63,18 @@ func (run voting) Test(ctx context.Context, t testrun.Tests) (testrun.Record, er
 	if len(t.Without) > 0 {
 		run(ctx, t.Without[0])
 	}
-	result := simtest.Result{Test: "TestVote9A", Passed: len(t.Without) == 0}
-	if !result.Passed {
-		result.Failure = &simtest.Failure{Cause: simtest.Violation, Rule: "OneVote", Text: "two votes"}
+	r := result.Result{Test: "TestVote9A", Passed: len(t.Without) == 0}
+	if !r.Passed {
+		r.Failure = &result.Failure{Cause: result.Violation, Rule: "OneVote", Text: "two votes"}
 	}
-	return testrun.Record{Results: []simtest.Result{result}, Reached: []int{1, 2, 3, 4, 5}}, ctx.Err()
+	return testrun.Record{Results: []result.Result{r}, Reached: []int{1, 2, 3, 4, 5}}, ctx.Err()
 }
 
 func (voting) Start(string, []int) why.Nodes { return noNodes{} }
 
 type noNodes struct{}
 
-func (noNodes) Ask(simtest.Request) (testrun.Response, error) {
+func (noNodes) Ask(order.Request) (testrun.Response, error) {
 	return testrun.Response{}, testrun.ErrUnsupported
 }
 
@@ -92,8 +93,8 @@ func TestPageOfAnswers(t *testing.T) {
 		Test:      "TestVote9A",
 		Seed:      7,
 		Diagram:   []byte("<!DOCTYPE html><p>the run"),
-		Failure: &simtest.Failure{
-			Cause: simtest.Violation,
+		Failure: &result.Failure{
+			Cause: result.Violation,
 			Rule:  "OneVote",
 			Text:  "node 0 voted for <b> and for c",
 			At:    time.Second,

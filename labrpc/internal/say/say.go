@@ -3,7 +3,9 @@ package say
 
 import (
 	"fmt"
+	"strconv"
 	"strings"
+	"time"
 )
 
 // Count returns a number with its noun: "1 time", "3 times".
@@ -34,3 +36,11 @@ func FirstFew(items []string, most int, rest string) []string {
 
 // Paint colours a text for a terminal. The colour is the parameter of an escape sequence, such as "1;31" for bold red.
 func Paint(colour, text string) string { return "\x1b[" + colour + "m" + text + "\x1b[0m" }
+
+// Span returns a length of time in one unit, such as "250ms", "1.5s" or "600s".
+func Span(d time.Duration) string {
+	if d = d.Round(time.Millisecond); d < time.Second {
+		return d.String()
+	}
+	return strconv.FormatFloat(d.Seconds(), 'f', -1, 64) + "s"
+}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"distlabs/labrpc/result"
 	"distlabs/labrpc/trace"
 )
 
@@ -37,7 +38,7 @@ func (s Screen) history(room int) (lines []string) {
 	s.Facts.Rows = Folded(s.Facts.Rows)
 	rows := s.Facts.Rows
 	heights, spare := s.choose(room)
-	if s.Facts.IsOnlyRecord && s.Facts.lacksStep(heights) && room > 1 {
+	if s.Facts.IsOnlyRecord && lacksStep(s.Facts, heights) && room > 1 {
 		lines = s.wrap("    ", "    ", Omission().Text, 1)
 		heights, spare = s.choose(room - 1)
 	}
@@ -46,7 +47,7 @@ func (s Screen) history(room int) (lines []string) {
 	for i := range rows {
 		switch r := &rows[i]; {
 		case heights[i] == 0:
-		case r.isStep():
+		case r.IsStep():
 			lines = append(lines, s.step(r)...)
 		default:
 			lines = append(lines, t.act(r, heights[i])...)
@@ -56,9 +57,9 @@ func (s Screen) history(room int) (lines []string) {
 }
 
 // lacksStep reports whether a step gets no room.
-func (f Facts) lacksStep(heights []int) bool {
+func lacksStep(f result.Facts, heights []int) bool {
 	for i := range f.Rows {
-		if f.Rows[i].isStep() && heights[i] == 0 {
+		if f.Rows[i].IsStep() && heights[i] == 0 {
 			return true
 		}
 	}
@@ -82,13 +83,13 @@ func (s Screen) choose(room int) (heights []int, spare int) {
 		}
 	}
 	first := len(heights) // the first step that is shown; the later ones are shown too
-	if s.Facts.IsOnlyRecord || !slices.ContainsFunc(s.Facts.Rows, func(r Row) bool { return r.isStep() }) {
+	if s.Facts.IsOnlyRecord || !slices.ContainsFunc(s.Facts.Rows, func(r result.Row) bool { return r.IsStep() }) {
 		first = 0 // no act waits for its step
 	}
 	var early []int // acts whose steps are not shown yet
 	stepsEnded := false
-	for _, i := range s.Facts.byImportance() {
-		if r := &s.Facts.Rows[i]; !r.isStep() {
+	for _, i := range byImportance(s.Facts) {
+		if r := &s.Facts.Rows[i]; !r.IsStep() {
 			early = append(early, i)
 		} else if height := len(s.step(r)); height > room || stepsEnded {
 			stepsEnded = true
@@ -109,10 +110,10 @@ func (s Screen) choose(room int) (heights []int, spare int) {
 
 // byImportance returns the indexes of the rows in the order in which they get room. After the last few steps, acts and
 // earlier steps take turns. A random run needs all of its steps, so only a few acts come before them.
-func (f Facts) byImportance() (order []int) {
+func byImportance(f result.Facts) (order []int) {
 	var steps, acts []int
 	for i, r := range slices.Backward(f.Rows) {
-		if r.isStep() {
+		if r.IsStep() {
 			steps = append(steps, i)
 		} else {
 			acts = append(acts, i)
@@ -136,12 +137,12 @@ func (f Facts) byImportance() (order []int) {
 	return order
 }
 
-func (s Screen) step(r *Row) []string {
+func (s Screen) step(r *result.Row) []string {
 	most := 2
 	if s.Roomy {
 		most = 4
 	}
-	if r.At == NoTime {
+	if r.At == result.NoTime {
 		return s.wrap("    ", "    ", r.CountedText(), most)
 	}
 	rows := wrap(s.Code.WithFolders(plain(r.CountedText())), s.Width-timeColumn-2, most)
@@ -155,7 +156,7 @@ func (s Screen) step(r *Row) []string {
 	return rows
 }
 
-func timeOf(r *Row) string { return fmt.Sprintf("%*s  ", timeColumn-2, trace.Seconds(r.At)) }
+func timeOf(r *result.Row) string { return fmt.Sprintf("%*s  ", timeColumn-2, trace.Seconds(r.At)) }
 
 // tableOf returns the table for some rows. Their texts get the width that the other columns leave.
 func (s Screen) tableOf(isShown func(row int) bool) (t table) {
@@ -166,7 +167,7 @@ func (s Screen) tableOf(isShown func(row int) bool) (t table) {
 			if r := &s.Facts.Rows[i]; isShown(i) {
 				t.node = max(t.node, length(r.Node))
 				place = max(place, length(t.place(r)))
-				if !r.isStep() && longestText < narrowestText {
+				if !r.IsStep() && longestText < narrowestText {
 					longestText = max(longestText, length(strings.Join(s.Code.texts(r), ", ")))
 				}
 			}
@@ -187,7 +188,7 @@ func (s Screen) tableOf(isShown func(row int) bool) (t table) {
 func (t table) indent() int { return timeColumn + length(actMark) + t.node + 2 }
 
 // place returns the last column of an act: "startElection, lab4-raft/election.go:31".
-func (t table) place(r *Row) string {
+func (t table) place(r *result.Row) string {
 	switch {
 	case r.Place.Line == 0:
 		return FunctionOf(r.Place) // "" if that is unknown too
@@ -200,9 +201,9 @@ func (t table) place(r *Row) string {
 // fit gives spare rows to the acts whose texts need them, the most important first. It pads the texts only to the
 // longest one, so that the places stand next to them.
 func (t *table) fit(heights []int, spare int) {
-	for _, i := range t.Facts.byImportance() {
+	for _, i := range byImportance(t.Facts) {
 		r := &t.Facts.Rows[i]
-		if heights[i] == 0 || r.isStep() {
+		if heights[i] == 0 || r.IsStep() {
 			continue
 		}
 		texts := t.texts(r, min(mostActRows, heights[i]+spare))
@@ -215,7 +216,7 @@ func (t *table) fit(heights []int, spare int) {
 }
 
 // texts joins the texts of an act in at most a number of rows.
-func (t table) texts(r *Row, most int) (rows []string) {
+func (t table) texts(r *result.Row, most int) (rows []string) {
 	all := t.Code.texts(r)
 	if len(all) == 1 {
 		return wrap(all[0], t.text, most)
@@ -235,7 +236,7 @@ func (t table) texts(r *Row, most int) (rows []string) {
 }
 
 // act returns the rows of an act.
-func (t table) act(r *Row, height int) []string {
+func (t table) act(r *result.Row, height int) []string {
 	rows := t.texts(r, height)
 	first := fmt.Sprintf("%s%s%-*s  %-*s  ", timeOf(r), actMark, t.node, r.Node, t.padded, rows[0])
 	rows[0] = strings.TrimRight(first+t.paint(dim, t.place(r)), " ")

@@ -4,14 +4,15 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
-	"strings"
+
+	"distlabs/labrpc/result"
 )
 
 // mostAlternating is the largest number of different rows that are folded together, such as the replies of all peers.
 const mostAlternating = 5
 
 // Folded returns a history in which rows that keep repeating, alone or in turns, appear only at their last occurrence.
-func Folded(history []Row) (rows []Row) {
+func Folded(history []result.Row) (rows []result.Row) {
 	kinds := kindsOf(history)
 	for start := 0; start < len(history); {
 		end := start + max(1, repeating(kinds[start:]))
@@ -59,11 +60,11 @@ func repeating(kinds []int) (length int) {
 var instant = regexp.MustCompile(` *\b\d+\.\d{3}s\b`)
 
 // kindsOf numbers the rows of a history. Rows get the same number if they read the same, apart from their times.
-func kindsOf(history []Row) (kinds []int) {
+func kindsOf(history []result.Row) (kinds []int) {
 	numbers := make(map[string]int)
 	for _, r := range history {
 		text := r.Text
-		if r.isStep() { // a time that the student prints may be the news
+		if r.IsStep() { // a time that the student prints may be the news
 			text = instant.ReplaceAllString(text, " ")
 		}
 		key := fmt.Sprintln(text, r.Node, r.Place.Position(), r.Changes)
@@ -73,12 +74,4 @@ func kindsOf(history []Row) (kinds []int) {
 		kinds = append(kinds, numbers[key])
 	}
 	return kinds
-}
-
-// CountedText returns the text of a row. The count comes first, because the end of a long text is cut off.
-func (r *Row) CountedText() string {
-	if r.Repeats == 0 {
-		return r.Text
-	}
-	return strings.TrimSpace(fmt.Sprintf("(%d times) %s", r.Repeats+1, strings.TrimSpace(r.Text)))
 }

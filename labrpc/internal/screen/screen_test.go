@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"distlabs/labrpc/internal/fields"
+	"distlabs/labrpc/result"
 	"distlabs/labrpc/source"
 	"distlabs/labrpc/stack"
 )
@@ -72,7 +73,7 @@ func at(function string, line int) stack.Frame {
 }
 
 // leads is an act with a change of an enumeration, of a number, and of a length.
-var leads = Row{At: time.Second, Node: "node 0", Place: at("lead", 17), Changes: []fields.Change{
+var leads = result.Row{At: time.Second, Node: "node 0", Place: at("lead", 17), Changes: []fields.Change{
 	{Field: "role", Old: "0", New: "1", Place: at("lead", 17)},
 	{Field: "count", Old: "0", New: "1", Place: at("lead", 18)},
 	{Field: "log", Old: "1", New: "0", IsLength: true, Place: at("lead", 19)},
@@ -103,11 +104,11 @@ func TestStall(t *testing.T) {
 		Heading:  "TestWorks1A",
 		Sentence: "Progress violated at 5.000s: node 0 has not worked",
 		Details:  []string{"node 1 sent it work at 2.000s"},
-		Facts: Facts{
-			Quotes:   []Quote{{Place: at("wait.func1", 23), Caption: "node 0 still waits here"}},
-			Evidence: &Quote{Place: at("lead", 17)},
+		Facts: result.Facts{
+			Quotes:   []result.Quote{{Place: at("wait.func1", 23), Caption: "node 0 still waits here"}},
+			Evidence: &result.Quote{Place: at("lead", 17)},
 			Heading:  "The last changes:",
-			Rows:     []Row{leads, {At: 2 * time.Second, Node: "node 1", Text: "prints: \x1b[2Jbye", Rank: 1}},
+			Rows:     []result.Row{leads, {At: 2 * time.Second, Node: "node 1", Text: "prints: \x1b[2Jbye", Rank: 1}},
 		},
 		Code:    toyCode(),
 		Part:    "1A",
@@ -150,13 +151,13 @@ More:  lab replay
 		"The last changes:",
 		"  1.000s  · node 0  role 0 → 1, count 0 → 1, len(log) 1 → 0  lead, node.go:17",
 		"  2.000s  · node 1  prints: �[2Jbye",
-	}, s.Facts.Lines())
+	}, Lines(s.Facts))
 }
 
 func TestPanicQuotesTheLastChange(t *testing.T) {
 	s := Screen{
 		Sentence: "BodyPanic at 1.000s: node.go:27, in (*Node).wait panicked",
-		Facts:    Facts{Heading: "The last changes:", Rows: []Row{leads}, HasPanicked: true},
+		Facts:    result.Facts{Heading: "The last changes:", Rows: []result.Row{leads}, HasPanicked: true},
 		Code:     toyCode(),
 		Width:    Widest,
 	}
@@ -203,11 +204,11 @@ func crowded(details, words int) Screen {
 		Pages:    []string{"trace.html"},
 		Command:  "lab replay",
 		Below:    2,
-		Facts:    Facts{Heading: "The end of the run:"},
+		Facts:    result.Facts{Heading: "The end of the run:"},
 	}
 	for i := range 40 {
-		s.Facts.Quotes = append(s.Facts.Quotes, Quote{Place: at("lead", 17+i%3), Caption: text})
-		s.Facts.Rows = append(s.Facts.Rows, Row{Text: fmt.Sprintf("step %d; %s", i, text)}, leads)
+		s.Facts.Quotes = append(s.Facts.Quotes, result.Quote{Place: at("lead", 17+i%3), Caption: text})
+		s.Facts.Rows = append(s.Facts.Rows, result.Row{Text: fmt.Sprintf("step %d; %s", i, text)}, leads)
 	}
 	return s
 }
@@ -271,7 +272,7 @@ func TestScreensFit(t *testing.T) {
 
 func TestStepsFollowEachOther(t *testing.T) {
 	s := Screen{Width: Widest}
-	s.Facts.Rows = []Row{{Text: "first"}, {Text: strings.Repeat("long ", 30)}, {Text: "last"}}
+	s.Facts.Rows = []result.Row{{Text: "first"}, {Text: strings.Repeat("long ", 30)}, {Text: "last"}}
 	require.Equal(t, []string{"    0.000s  last"}, s.history(2))
 	require.Len(t, s.history(4), 4)
 }
@@ -299,13 +300,13 @@ func TestRepeatedRowsAreFolded(t *testing.T) {
 	} {
 		s := Screen{Width: Widest}
 		for text := range strings.FieldsSeq(texts) {
-			s.Facts.Rows = append(s.Facts.Rows, Row{At: NoTime, Text: text})
+			s.Facts.Rows = append(s.Facts.Rows, result.Row{At: result.NoTime, Text: text})
 		}
 		require.Equal(t, want, strings.ReplaceAll(strings.Join(s.history(4), "; "), "    ", ""))
 	}
 
 	s := Screen{Width: Widest}
-	s.Facts.Rows = []Row{
+	s.Facts.Rows = []result.Row{
 		{Node: "node 0", Text: "prints: retry"},
 		{Node: "node 1", Text: "prints: retry", Repeats: 4},
 		{Node: "node 1", Text: "prints: retry", At: time.Second},
@@ -321,16 +322,16 @@ func TestRuleKeepsItsStatement(t *testing.T) {
 		explanation = " Otherwise two of them lead."
 		rule        = statement + explanation + " (Garcia-Molina 1982, sec. 3)"
 	)
-	s := Screen{Rule: rule, IsRule: true, Facts: Facts{Statement: statement}}
+	s := Screen{Rule: rule, IsRule: true, Facts: result.Facts{Statement: statement}}
 	require.Equal(t, statement, slices.Min(s.wordings()))
 	s.Facts.Statement = ""
 	require.Equal(t, statement+explanation, slices.Min(s.wordings()))
 }
 
 func TestALongStoryKeepsItsVariables(t *testing.T) {
-	s := Screen{Width: Widest, Facts: Facts{IsOnlyRecord: true, Rows: []Row{{Text: "start"}, leads}}}
+	s := Screen{Width: Widest, Facts: result.Facts{IsOnlyRecord: true, Rows: []result.Row{{Text: "start"}, leads}}}
 	for i := range 20 {
-		s.Facts.Rows = append(s.Facts.Rows, Row{At: time.Minute, Text: fmt.Sprint("step ", i)})
+		s.Facts.Rows = append(s.Facts.Rows, result.Row{At: time.Minute, Text: fmt.Sprint("step ", i)})
 	}
 	require.Equal(t, []string{
 		"    " + Omission().Text,

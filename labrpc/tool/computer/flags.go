@@ -14,5 +14,5 @@ func TestFlags(race bool) []string {
 }
 
 // UnchangedFlag is added after [TestFlags] if the student's files compile only without pauses. Each run of the tests
-// then reports the note simtest.NoPauses, wherever the binary runs and its results are stored.
+// then reports the note result.NoPauses, wherever the binary runs and its results are stored.
 const UnchangedFlag = "-ldflags=-s -w -X distlabs/labrpc/simtest.compiledUnchanged=yes"

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"time"
 
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/result"
 	"distlabs/labrpc/source"
 	"distlabs/labrpc/stack"
 	"distlabs/labrpc/tool/computer"
@@ -46,10 +46,10 @@ var checks = []check{
 	{test: "TestPrint", claim: "printed lines are labelled with their node", holds: printsWithNode},
 	{test: "TestPause", claim: "a goroutine pauses", holds: passes, pauses: true},
 	{test: "TestRandom", claim: "the same seed gives the same math/rand numbers", holds: passes},
-	{test: "TestLeak", claim: "a goroutine that never ends is reported", holds: failsAtNode(simtest.LeakedGoroutines)},
-	{test: "TestHandlerPanic", claim: "a panic in a handler is explained", holds: failsAtNode(simtest.HandlerPanic)},
+	{test: "TestLeak", claim: "a goroutine that never ends is reported", holds: failsAtNode(result.LeakedGoroutines)},
+	{test: "TestHandlerPanic", claim: "a panic in a handler is explained", holds: failsAtNode(result.HandlerPanic)},
 	{test: "TestGoroutinePanic", claim: "a panic in a goroutine is explained", holds: diesAtNode},
-	{test: "TestHeldMutex", claim: "a held mutex is explained", holds: failsAtNode(simtest.StoppedClock)},
+	{test: "TestHeldMutex", claim: "a held mutex is explained", holds: failsAtNode(result.StoppedClock)},
 	{test: "TestCorrect", race: true, claim: "a correct program has no data race", holds: passes},
 	{test: "TestRace", race: true, claim: "a data race is reported", holds: racesAtNode},
 }
@@ -121,8 +121,8 @@ func lackedResources(r *testrun.Record) bool {
 	if death := r.Death(nodeCode); death != nil {
 		return death.Rule == stack.Timeout || death.Rule == stack.OutOfMemory
 	}
-	return slices.ContainsFunc(r.Results, func(run simtest.Result) bool {
-		return run.Failure != nil && run.Failure.Rule == simtest.RealBudget
+	return slices.ContainsFunc(r.Results, func(run result.Result) bool {
+		return run.Failure != nil && run.Failure.Rule == result.RealBudget
 	})
 }
 

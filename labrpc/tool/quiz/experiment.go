@@ -6,7 +6,7 @@ import (
 	"sync"
 	"time"
 
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/result"
 	"distlabs/labrpc/tool/leaveout"
 	"distlabs/labrpc/tool/why"
 )
@@ -21,7 +21,7 @@ type experiment struct {
 
 // experiment leaves out each statement, sends those that a question can be about, and then closes the channel. It runs
 // concurrently with Prepare, so it must not use m.Rand.
-func (m *Maker) experiment(ctx context.Context, statements []int, results chan<- result) {
+func (m *Maker) experiment(ctx context.Context, statements []int, results chan<- outcome) {
 	defer close(results)
 	type task struct {
 		number int
@@ -37,7 +37,7 @@ func (m *Maker) experiment(ctx context.Context, statements []int, results chan<-
 					continue
 				}
 				select {
-				case results <- result{x, err}:
+				case results <- outcome{x, err}:
 				case <-ctx.Done():
 				}
 			}
@@ -79,7 +79,7 @@ func (m *Maker) leaveOut(ctx context.Context, number int, cost time.Duration) (*
 
 // unset reports whether a value is a duration of many years. Then a variable was never set, which does not
 // explain the rule.
-func unset(f *simtest.Failure) bool {
+func unset(f *result.Failure) bool {
 	return slices.ContainsFunc(f.Values, func(v string) bool {
 		d, err := time.ParseDuration(v)
 		return err == nil && d.Abs() > 10_000*time.Hour

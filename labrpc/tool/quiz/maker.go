@@ -31,7 +31,7 @@ func (m *Maker) Check(ctx context.Context) (_ why.Whole, err error) {
 	return m.whole, err
 }
 
-type result struct {
+type outcome struct {
 	*experiment
 	err error
 }
@@ -47,7 +47,7 @@ const (
 func (m *Maker) Prepare(ctx context.Context, questions chan<- Question) error {
 	defer close(questions)
 	ctx, cancel := context.WithCancel(ctx)
-	results := make(chan result)
+	results := make(chan outcome)
 	go m.experiment(ctx, m.order(), results)
 	defer func() {
 		cancel()

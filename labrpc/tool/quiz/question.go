@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"distlabs/labrpc/result"
 	"distlabs/labrpc/simtest"
 	"distlabs/labrpc/tool/leaveout"
 )
@@ -105,7 +106,7 @@ func (m *Maker) wrong(o, right *experiment) []string {
 	return append([]string{heading, "    " + sentence(f)}, details(f)...)
 }
 
-func details(f *simtest.Failure) (lines []string) {
+func details(f *result.Failure) (lines []string) {
 	for _, detail := range f.Detail {
 		if detail != simtest.ExactSleep { // the cause is one of the options
 			lines = append(lines, "    "+shortIDs(detail))
@@ -115,7 +116,7 @@ func details(f *simtest.Failure) (lines []string) {
 }
 
 // sentence returns what went wrong, with a capital letter and a period.
-func sentence(f *simtest.Failure) string {
+func sentence(f *result.Failure) string {
 	text := shortIDs(strings.TrimRight(f.Text, "."))
 	if !strings.HasSuffix(text, "?") {
 		text += "."

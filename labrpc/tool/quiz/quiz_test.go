@@ -13,6 +13,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"distlabs/labrpc/order"
+	"distlabs/labrpc/result"
 	"distlabs/labrpc/simtest"
 	"distlabs/labrpc/source"
 	"distlabs/labrpc/stack"
@@ -58,7 +60,7 @@ func (unsupported) Diagram() ([]byte, error) { return nil, nil }
 
 func (unsupported) Stop() {}
 
-func (unsupported) Ask(simtest.Request) (testrun.Response, error) {
+func (unsupported) Ask(order.Request) (testrun.Response, error) {
 	return testrun.Response{}, testrun.ErrUnsupported
 }
 
@@ -75,7 +77,7 @@ func (r runner) Test(_ context.Context, t testrun.Tests) (testrun.Record, error)
 	}
 	for _, test := range t.Tests {
 		rule := strings.TrimPrefix(test, "Test")
-		run := simtest.Result{Test: test}
+		run := result.Result{Test: test}
 		switch {
 		case rule == "terms" && missing["votes"]:
 			run.Violated = []string{"votes", "terms"}
@@ -83,14 +85,14 @@ func (r runner) Test(_ context.Context, t testrun.Tests) (testrun.Record, error)
 			run.Violated = []string{rule}
 		}
 		if len(run.Violated) > 0 {
-			run.Failure = &simtest.Failure{
-				Cause: simtest.Violation,
+			run.Failure = &result.Failure{
+				Cause: result.Violation,
 				Rule:  run.Violated[0],
 				Text:  "wrong " + spaced(rule),
 				Why:   "It must be right.",
 			}
 			if rule == "panics" {
-				run.Failure.Cause, run.Cut = simtest.Panicked, true
+				run.Failure.Cause, run.Cut = result.Panicked, true
 			}
 		}
 		report.Results = append(report.Results, run)
@@ -217,7 +219,7 @@ func TestSpares(t *testing.T) {
 		reports[test.test] = test.report
 		other := &experiment{number: 1, Violations: &why.Violations{Reports: reports}}
 		for liveness, want := range map[bool]bool{false: test.safe, true: test.live} {
-			failure := &simtest.Failure{Rule: "OneVote", Form: "%d voted twice", Liveness: liveness}
+			failure := &result.Failure{Rule: "OneVote", Form: "%d voted twice", Liveness: liveness}
 			c := &experiment{right: &why.Answer{Test: "Testvotes", Failure: failure}}
 			m.loose = false
 			require.Equal(t, want, m.spares(c, other), "%v, liveness: %t", test, liveness)
@@ -231,7 +233,7 @@ func TestSpares(t *testing.T) {
 
 func TestUnset(t *testing.T) {
 	for value, want := range map[string]bool{"2562047h47m16.854775807s": true, "3h5m0s": false, "leader": false} {
-		require.Equal(t, want, unset(&simtest.Failure{Values: []string{"1", value}}), value)
+		require.Equal(t, want, unset(&result.Failure{Values: []string{"1", value}}), value)
 	}
 }
 
@@ -393,7 +395,7 @@ func TestCancel(t *testing.T) {
 // A wrong option may violate the same rule as the right one. Its explanation must not suggest another rule or cause.
 func TestWrongOptionWithTheSameRule(t *testing.T) {
 	violating := func(rule string) *experiment {
-		f := &simtest.Failure{Rule: rule, Text: "two votes", Detail: []string{"in term 1", simtest.ExactSleep}}
+		f := &result.Failure{Rule: rule, Text: "two votes", Detail: []string{"in term 1", simtest.ExactSleep}}
 		return &experiment{right: &why.Answer{Test: "TestVotes", Failure: f}, Violations: new(why.Violations)}
 	}
 	var m Maker

@@ -17,7 +17,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/result"
 )
 
 var (
@@ -125,7 +125,7 @@ func (o outcome) of(test string) outcome {
 }
 
 // result runs a process with one test and returns the test's result.
-func (j job) result(t *testing.T, dir string) *simtest.Result {
+func (j job) result(t *testing.T, dir string) *result.Result {
 	require.NoError(t, os.MkdirAll(dir, 0o777))
 	j.args = append([]string{"-test.artifacts", "-test.outputdir", dir}, j.args...)
 	o := j.run(t)
@@ -141,12 +141,12 @@ func (j job) result(t *testing.T, dir string) *simtest.Result {
 	}
 	if err != nil {
 		t.Error(err)
-		return &simtest.Result{}
+		return &result.Result{}
 	}
-	r, err := simtest.ReadResult(file)
+	r, err := result.Read(file)
 	if err != nil {
 		t.Error(err)
-		return &simtest.Result{}
+		return &result.Result{}
 	}
 	return r
 }

@@ -8,20 +8,20 @@ import (
 	"strings"
 
 	"distlabs/labrpc/internal/clue"
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/result"
 	"distlabs/labrpc/stack"
 )
 
 // failureOf returns the failure of a process that has ended early, with the message of [stack.Explain]. It
 // returns nil if line is not about the end of a process.
-func failureOf(line string) *simtest.Failure {
+func failureOf(line string) *result.Failure {
 	e := stack.Explain(line)
 	if e == nil {
 		return nil
 	}
-	f := &simtest.Failure{Cause: simtest.Panicked, Rule: e.Rule, Text: e.Text, Why: e.Why}
+	f := &result.Failure{Cause: result.Panicked, Rule: e.Rule, Text: e.Text, Why: e.Why}
 	if e.Rule == stack.Timeout {
-		f.Cause = simtest.Budget
+		f.Cause = result.Budget
 	}
 	return f
 }
@@ -36,7 +36,7 @@ type Code struct {
 
 // A Death describes why a process ended before its tests had finished, for example by a panic or a timeout.
 type Death struct {
-	*simtest.Failure
+	*result.Failure
 	At      *stack.Frame  // the innermost frame in the student's code, or else in the course's; may be nil
 	Callers []stack.Frame // the callers of At in the student's code, or else the calling test
 	Traffic string        // after a timeout: what the run did most (see [trace.Trace.Traffic]), or ""

@@ -20,7 +20,8 @@ import (
 
 	"distlabs/labrpc/explore"
 	"distlabs/labrpc/files"
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/order"
+	"distlabs/labrpc/result"
 	"distlabs/labrpc/stack"
 )
 
@@ -55,11 +56,11 @@ type Process struct {
 
 // A Response holds the process's reply, or the reason why it ended without one.
 type Response struct {
-	simtest.Reply
+	order.Reply
 
 	// Crash is the last output of the process: the panic with its goroutine, or a text such as "exit status 3".
-	Crash string           `json:"crash,omitempty"`
-	Ended *simtest.Failure `json:"ended,omitempty"` // the failure that explains Crash
+	Crash string          `json:"crash,omitempty"`
+	Ended *result.Failure `json:"ended,omitempty"` // the failure that explains Crash
 }
 
 // Death returns why the process has ended, or nil if there is a reply.
@@ -84,7 +85,7 @@ const (
 
 // Ask sends a request to the process and waits for the reply. If the process ends
 // instead, the response holds the steps that it had begun.
-func (p *Process) Ask(q simtest.Request) (Response, error) {
+func (p *Process) Ask(q order.Request) (Response, error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	a, err := p.ask(q)
@@ -118,7 +119,7 @@ func (p *Process) Ask(q simtest.Request) (Response, error) {
 
 // ask is Ask, except that the steps are missing if one of several schedules ends the process.
 // p.mu must be held.
-func (p *Process) ask(q simtest.Request) (a Response, err error) {
+func (p *Process) ask(q order.Request) (a Response, err error) {
 	if p.files == "" {
 		if p.files = p.Files; p.files != "" {
 			err = os.MkdirAll(p.files, 0o755)
@@ -186,7 +187,7 @@ const diagramFile = "diagram.html"
 
 // exchange sends a request, and returns the line with the reply. The error is [io.EOF] if the process ends
 // instead. p.mu must be held.
-func (p *Process) exchange(q simtest.Request) (line []byte, err error) {
+func (p *Process) exchange(q order.Request) (line []byte, err error) {
 	if p.Run != nil {
 		request, err := json.Marshal(q)
 		if err == nil {

@@ -14,6 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"distlabs/labrpc/explore"
+	"distlabs/labrpc/order"
 	"distlabs/labrpc/simtest"
 	"distlabs/labrpc/stack"
 	"distlabs/labrpc/tool/testrun"
@@ -29,7 +30,7 @@ func TestSkippedTestIsUnsupported(t *testing.T) {
 	require.NoError(t, err)
 	p := &testrun.Process{Test: "TestThatIsSkipped", Binary: binary}
 	defer p.Stop()
-	_, err = p.Ask(simtest.Request{Steps: []explore.Step{{Kind: explore.Act, Arg: strings.Repeat("x", 1<<20)}}})
+	_, err = p.Ask(order.Request{Steps: []explore.Step{{Kind: explore.Act, Arg: strings.Repeat("x", 1<<20)}}})
 	require.ErrorIs(t, err, testrun.ErrUnsupported)
 }
 
@@ -53,7 +54,7 @@ func TestSubtest(t *testing.T) {
 	for name, nodes := range map[string]int{"not_lost": 1, "lost": 2, "lost_(twice)": 3} {
 		p := &testrun.Process{Test: "TestWithNodes/" + name, Binary: binary}
 		defer p.Stop()
-		a, err := p.Ask(simtest.Request{})
+		a, err := p.Ask(order.Request{})
 		require.NoError(t, err)
 		require.Len(t, a.Nodes, nodes, name)
 	}
@@ -80,7 +81,7 @@ func TestStop(t *testing.T) {
 	p := &testrun.Process{Test: "TestThatHangs", Binary: binary, Env: []string{began + "=" + path}}
 	failed := make(chan error)
 	go func() {
-		_, err := p.Ask(simtest.Request{})
+		_, err := p.Ask(order.Request{})
 		failed <- err
 	}()
 	for _, err := os.Stat(path); err != nil; _, err = os.Stat(path) {
@@ -88,7 +89,7 @@ func TestStop(t *testing.T) {
 	}
 	p.Stop()
 	require.Error(t, <-failed)
-	_, err = p.Ask(simtest.Request{})
+	_, err = p.Ask(order.Request{})
 	require.ErrorContains(t, err, "stopped")
 }
 
@@ -98,7 +99,7 @@ func TestNoTimeForRequest(t *testing.T) {
 	defer p.Stop()
 	for n := range 40 {
 		p.Limit = time.Duration(1 + n*n*int(20*time.Microsecond)) // up to 32 ms
-		a, err := p.Ask(simtest.Request{})
+		a, err := p.Ask(order.Request{})
 		require.NoError(t, err)
 		if a.Crash != "" {
 			require.Equal(t, stack.Timeout, a.Ended.Rule)
@@ -130,7 +131,7 @@ func TestExit(t *testing.T) {
 	for _, status := range []string{"1", "3"} {
 		p := &testrun.Process{Test: "TestThatExits", Binary: here(t).Path, Env: []string{ends + "=" + status}}
 		defer p.Stop()
-		for _, q := range []simtest.Request{{}, {Runs: 2}} {
+		for _, q := range []order.Request{{}, {Runs: 2}} {
 			a, err := p.Ask(q)
 			require.NoError(t, err, status)
 			require.Equal(t, stack.Exit, a.Ended.Rule)
@@ -161,7 +162,7 @@ func TestProcessForEachRequest(t *testing.T) {
 		}, err
 	}
 	for range 2 {
-		a, err := p.Ask(simtest.Request{})
+		a, err := p.Ask(order.Request{})
 		require.NoError(t, err)
 		require.Len(t, a.Nodes, 2)
 	}
@@ -169,7 +170,7 @@ func TestProcessForEachRequest(t *testing.T) {
 	require.NoError(t, err)
 	require.Contains(t, string(page), "<html")
 	status = "3"
-	a, err := p.Ask(simtest.Request{})
+	a, err := p.Ask(order.Request{})
 	require.NoError(t, err)
 	require.Equal(t, stack.Exit, a.Ended.Rule)
 	p.Stop()

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/result"
 	"distlabs/labrpc/stack"
 )
 
@@ -99,7 +99,7 @@ func (r *Race) Lines(position func(stack.Frame) string) []string {
 		all = append(all, r.Lookup.Explain(position))
 	}
 	if r.Call && r.Yours {
-		all = append(all, simtest.CallReadsLater)
+		all = append(all, result.CallReadsLater)
 	}
 	return all
 }

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/result"
 )
 
 // Test runs tests. If earlier runs leave so many goroutines that a process skips the remaining runs, new processes make
@@ -36,8 +36,8 @@ func (b Binary) Test(ctx context.Context, t Tests) (*Record, error) {
 // they would probably each take as long.
 func (t Tests) continuesAfter(r *Record) bool {
 	const failedStatus = 1
-	isEndless := func(run simtest.Result) bool {
-		return run.Failure != nil && (run.Failure.Cause == simtest.Stalled || run.Failure.Rule == simtest.RealBudget)
+	isEndless := func(run result.Result) bool {
+		return run.Failure != nil && (run.Failure.Cause == result.Stalled || run.Failure.Rule == result.RealBudget)
 	}
 	switch {
 	case r.Slow:

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"sync"
 
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/order"
 )
 
 // Turn is the number of schedules that a search runs on one test's nodes before it moves to the next test. It is a
@@ -20,8 +20,8 @@ const pausingRuns = 3
 
 // TurnOf returns the test and the request for a search's turn with the given number. tests must be the result of
 // [Turns], and seed is the search's first seed.
-func TurnOf(number int, tests []string, seed uint64) (test string, q simtest.Request) {
-	q = simtest.Request{Seed: seed + uint64(number/2*Turn), Runs: Turn}
+func TurnOf(number int, tests []string, seed uint64) (test string, q order.Request) {
+	q = order.Request{Seed: seed + uint64(number/2*Turn), Runs: Turn}
 	if number%2 == 1 {
 		q.Runs, q.Pauses = pausingRuns, true
 		tests = slices.Compact(slices.Sorted(slices.Values(tests)))
@@ -42,7 +42,7 @@ func Turns(tests []string, start func(test string) *Process) ([]string, error) {
 		workers.Go(func() {
 			for test := range next {
 				p := start(test)
-				a, err := p.Ask(simtest.Request{})
+				a, err := p.Ask(order.Request{})
 				p.Stop()
 				mu.Lock()
 				if err == nil {

@@ -4,7 +4,7 @@ import (
 	"time"
 
 	"distlabs/labrpc/explore"
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/result"
 	"distlabs/labrpc/tool/leaveout"
 )
 
@@ -38,9 +38,9 @@ type Answer struct {
 	// without the statement, or "".
 	Text string `json:"text,omitempty"`
 
-	Failure *simtest.Failure `json:"failure,omitempty"` // what fails without the statement
-	Test    string           `json:"test,omitempty"`    // the test that fails, or whose nodes follow the schedule
-	Seed    uint64           `json:"seed,string,omitempty"`
+	Failure *result.Failure `json:"failure,omitempty"` // what fails without the statement
+	Test    string          `json:"test,omitempty"`    // the test that fails, or whose nodes follow the schedule
+	Seed    uint64          `json:"seed,string,omitempty"`
 
 	// Steps are a short run that fails without the statement each time, and passes with it. There are none
 	// if only the script of the test fails.
@@ -92,11 +92,11 @@ func (a *Answer) seeds() []uint64 {
 }
 
 // kindOf returns the kind of a failure.
-func kindOf(f *simtest.Failure) Kind {
+func kindOf(f *result.Failure) Kind {
 	switch {
-	case f.Cause == simtest.Violation && !f.Liveness && f.Rule != simtest.Assertion:
+	case f.Cause == result.Violation && !f.Liveness && f.Rule != result.Assertion:
 		return Safety
-	case f.Cause == simtest.Violation, f.Cause == simtest.Asserted:
+	case f.Cause == result.Violation, f.Cause == result.Asserted:
 		return Liveness
 	}
 	return Stops

@@ -9,6 +9,8 @@ import (
 	"sync"
 	"time"
 
+	"distlabs/labrpc/order"
+	"distlabs/labrpc/result"
 	"distlabs/labrpc/simtest"
 	"distlabs/labrpc/tool/leaveout"
 	"distlabs/labrpc/tool/testrun"
@@ -101,7 +103,7 @@ func (e *Engine) check(ctx context.Context, part Part) (Checked, error) {
 	}
 	for _, test := range part.Tests {
 		p := e.Runner.Start(test, nil)
-		_, err := p.Ask(simtest.Request{})
+		_, err := p.Ask(order.Request{})
 		p.Stop()
 		if err == nil {
 			c.World = test // the nodes of a part's tests hardly differ
@@ -281,7 +283,7 @@ func (e *Engine) budget(tests []string) string {
 // Fails runs tests without some statements, each with its usual seed, until one fails. If the statements lock and
 // unlock a mutex, the tests also run with the race detector. It returns the test that fails, or "".
 func (e *Engine) Fails(ctx context.Context, tests []string,
-	without ...int) (test string, f *simtest.Failure, err error) {
+	without ...int) (test string, f *result.Failure, err error) {
 	t := testrun.Tests{
 		Tests:   tests,
 		Without: without,
@@ -309,11 +311,11 @@ func (e *Engine) Fails(ctx context.Context, tests []string,
 
 // Replay repeats the run of an answer without the given statements, and returns the failure, or nil. If none are given,
 // it runs the whole program.
-func (e *Engine) Replay(ctx context.Context, a *Answer, without ...int) (*simtest.Failure, error) {
+func (e *Engine) Replay(ctx context.Context, a *Answer, without ...int) (*result.Failure, error) {
 	if a.Short() {
 		p := e.Runner.Start(a.Test, without)
 		defer p.Stop()
-		r, err := p.Ask(simtest.Request{Seed: a.Seed, Steps: a.Steps})
+		r, err := p.Ask(order.Request{Seed: a.Seed, Steps: a.Steps})
 		if err != nil || r.Crash == "" {
 			return r.Failure, err
 		}
@@ -326,7 +328,7 @@ func (e *Engine) Replay(ctx context.Context, a *Answer, without ...int) (*simtes
 // Shorten looks for a short run that always fails in the same way as another run, using the nodes p of a test. The
 // request describes that run and the limits of the search. The answer is nil if there is no short run, for example
 // because the failure depends on the test's script. Shorten also returns the processor time that it has used.
-func (e *Engine) Shorten(p Nodes, test string, without []int, run simtest.Request) (*Answer, time.Duration, error) {
+func (e *Engine) Shorten(p Nodes, test string, without []int, run order.Request) (*Answer, time.Duration, error) {
 	r, err := p.Ask(run)
 	if err != nil || r.Failure == nil || r.Failed < r.Repeated {
 		return nil, r.Used, err
@@ -336,7 +338,7 @@ func (e *Engine) Shorten(p Nodes, test string, without []int, run simtest.Reques
 }
 
 // rerun runs the test of an answer again.
-func (e *Engine) rerun(ctx context.Context, t testrun.Tests, a *Answer) (*simtest.Failure, testrun.Record, error) {
+func (e *Engine) rerun(ctx context.Context, t testrun.Tests, a *Answer) (*result.Failure, testrun.Record, error) {
 	t.Tests = []string{a.Test}
 	t.Limit = e.slow() * again
 	if t.Without != nil {

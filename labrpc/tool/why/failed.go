@@ -11,7 +11,7 @@ import (
 	"strings"
 
 	"distlabs/labrpc/course"
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/result"
 	"distlabs/labrpc/stack"
 	"distlabs/labrpc/tool/testrun"
 )
@@ -21,7 +21,7 @@ type failedRun struct {
 	test    string
 	seed    uint64
 	events  int64
-	failure *simtest.Failure
+	failure *result.Failure
 }
 
 var failLine = regexp.MustCompile(`(?m)(?:^ +\S+\.go:\d+: (.*)\n)?^--- FAIL: (Test\S+) `)
@@ -45,7 +45,7 @@ func (p *Program) failed(t testrun.Tests, r *testrun.Record) (all []failedRun, o
 	for _, m := range failLine.FindAllStringSubmatch(r.Output, -1) {
 		if !done[m[2]] && f == nil { // a test without a world
 			text := cmp.Or(m[1], "the test failed")
-			asserted := &simtest.Failure{Cause: simtest.Asserted, Rule: simtest.Assertion, Text: text}
+			asserted := &result.Failure{Cause: result.Asserted, Rule: result.Assertion, Text: text}
 			all = append(all, failedRun{test: m[2], failure: asserted})
 		}
 	}
@@ -57,7 +57,7 @@ func (p *Program) failed(t testrun.Tests, r *testrun.Record) (all []failedRun, o
 }
 
 // testOf returns the test of a result, without a subtest.
-func testOf(r *simtest.Result) string {
+func testOf(r *result.Result) string {
 	name, _, _ := strings.Cut(r.Test, "/")
 	return name
 }
@@ -91,7 +91,7 @@ func unfinished(t *testrun.Tests, r *testrun.Record, last string) []string {
 }
 
 // death returns why the process of a trial has ended early, or nil.
-func (p *Program) death(r *testrun.Record) *simtest.Failure {
+func (p *Program) death(r *testrun.Record) *result.Failure {
 	d := r.Death(testrun.Code{Own: p.owns})
 	if d == nil {
 		return nil

@@ -10,7 +10,7 @@ import (
 	"slices"
 	"time"
 
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/result"
 	"distlabs/labrpc/source"
 	"distlabs/labrpc/stack"
 	"distlabs/labrpc/tool/leaveout"
@@ -165,7 +165,7 @@ func (e *Engine) racy(ctx context.Context, test string) (bool, error) {
 }
 
 // race returns the first data race in the program that a process has reported, or nil.
-func (p *Program) race(r *testrun.Record) *simtest.Failure {
+func (p *Program) race(r *testrun.Record) *result.Failure {
 	for _, race := range r.Races(testrun.Code{Own: p.owns}) {
 		changes, uses := race.At[0], race.At[1]
 		if !race.Writes[0] {
@@ -182,11 +182,11 @@ func (p *Program) race(r *testrun.Record) *simtest.Failure {
 }
 
 // raceOfLines describes a data race between two lines of the program.
-func (p *Program) raceOfLines(race testrun.Race, variable string) *simtest.Failure {
+func (p *Program) raceOfLines(race testrun.Race, variable string) *result.Failure {
 	a, b := race.At[0], race.At[1]
-	f := &simtest.Failure{
-		Cause: simtest.Raced,
-		Rule:  simtest.DataRace,
+	f := &result.Failure{
+		Cause: result.Raced,
+		Rule:  result.DataRace,
 		Text:  fmt.Sprintf("%s and %s use %s at the same time", function(a), function(b), variable),
 	}
 	if function(a) == function(b) {
@@ -203,10 +203,10 @@ func (p *Program) raceOfLines(race testrun.Race, variable string) *simtest.Failu
 }
 
 // raceWithLookup describes a data race between a line of the program and a map lookup whose line is unknown.
-func (p *Program) raceWithLookup(changes stack.Frame, lookup *stack.Lookup) *simtest.Failure {
-	return &simtest.Failure{
-		Cause: simtest.Raced,
-		Rule:  simtest.DataRace,
+func (p *Program) raceWithLookup(changes stack.Frame, lookup *stack.Lookup) *result.Failure {
+	return &result.Failure{
+		Cause: result.Raced,
+		Rule:  result.DataRace,
 		Text:  function(changes) + " changes a map while another goroutine looks up a key in it",
 		Detail: []string{
 			fmt.Sprintf("%s changes it:  %s", changes.Position(), p.line(changes)),

@@ -5,7 +5,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/result"
 	"distlabs/labrpc/source"
 	"distlabs/labrpc/stack"
 	"distlabs/labrpc/tool/testrun"
@@ -53,7 +53,7 @@ func (kv *KV) apply() {
 	apply := frame("distlabs/lab5-kvraft.(*KV).apply", "/course/lab5-kvraft/server.go")
 	serve := frame("distlabs/labrpc.(*Network).serve", "/course/labrpc/server.go")
 	lookup := frame("runtime.mapaccess2", "/go/runtime.go") + frame("runtime.mapaccess1", "/go/runtime.go")
-	race := func(read string) *simtest.Failure {
+	race := func(read string) *result.Failure {
 		return p.race(&testrun.Record{Errors: "WARNING: DATA RACE\nRead at 0x1 by goroutine 7:\n" + read +
 			"\nPrevious write at 0x1 by goroutine 8:\n" + apply})
 	}

@@ -9,6 +9,8 @@ import (
 	"sync"
 	"time"
 
+	"distlabs/labrpc/order"
+	"distlabs/labrpc/result"
 	"distlabs/labrpc/simtest"
 	"distlabs/labrpc/stack"
 	"distlabs/labrpc/tool/testrun"
@@ -186,7 +188,7 @@ func (q *question) add(a Answer) {
 	switch {
 	case a.Kind == Safety && a.Short():
 		more(0)
-	case a.Kind == Safety, a.Failure.Cause == simtest.Budget: // most other runs would not end either
+	case a.Kind == Safety, a.Failure.Cause == result.Budget: // most other runs would not end either
 		more(afterSafety)
 	case a.Kind == Liveness:
 		more(afterLiveness)
@@ -281,7 +283,7 @@ func (q *question) run(ctx context.Context, rest []string, seeds []uint64) ([]st
 		canShorten := func(f failedRun) bool { return kindOf(f.failure) == Safety && f.seed != 0 }
 		if at := slices.IndexFunc(failed, canShorten); at >= 0 {
 			p := q.engine.Runner.Start(failed[at].test, q.without)
-			_, err := q.shorten(ctx, p, failed[at].test, simtest.Request{Seed: failed[at].seed, Script: true})
+			_, err := q.shorten(ctx, p, failed[at].test, order.Request{Seed: failed[at].seed, Script: true})
 			p.Stop()
 			if err != nil {
 				return nil, err
@@ -348,12 +350,12 @@ func (q *question) tryAll(ctx context.Context, schedules []simtest.Schedule) (fo
 func (q *question) try(ctx context.Context, s *simtest.Schedule) (found bool, err error) {
 	p := q.engine.Runner.Start(s.Test, q.without)
 	defer p.Stop()
-	r, err := p.Ask(simtest.Request{Seed: s.Seed, Steps: s.Steps})
+	r, err := p.Ask(order.Request{Seed: s.Seed, Steps: s.Steps})
 	q.use(r.Used)
 	if err != nil || r.Failure == nil || !r.Failure.Repeatable() {
 		return false, nil // it does not fit, or the tests will show it, too
 	}
-	return q.shorten(ctx, p, s.Test, simtest.Request{Seed: r.Seed, Steps: r.Steps})
+	return q.shorten(ctx, p, s.Test, order.Request{Seed: r.Seed, Steps: r.Steps})
 }
 
 // exploreWith runs random schedules with the nodes of a test. It returns true if no more are needed.
@@ -361,7 +363,7 @@ func (q *question) exploreWith(ctx context.Context, test string, seed uint64) (d
 	p := q.engine.Runner.Start(test, q.without)
 	defer p.Stop()
 	limit := min(turn, q.left())
-	r, err := p.Ask(simtest.Request{Seed: seed, Runs: schedules, Processor: limit, Limit: q.engine.slow() * limit})
+	r, err := p.Ask(order.Request{Seed: seed, Runs: schedules, Processor: limit, Limit: q.engine.slow() * limit})
 	if err != nil {
 		return true, nil // the schedule does not end; the tests show it, too
 	}
@@ -372,12 +374,12 @@ func (q *question) exploreWith(ctx context.Context, test string, seed uint64) (d
 	if r.Failure == nil || !r.Failure.Repeatable() {
 		return r.Crash != "" || r.Failure != nil, nil // the tests will show it, too
 	}
-	return q.shorten(ctx, p, test, simtest.Request{Seed: r.Seed, Steps: r.Steps})
+	return q.shorten(ctx, p, test, order.Request{Seed: r.Seed, Steps: r.Steps})
 }
 
 // shorten looks for a short run that fails in the same way as one with the nodes of a test. It returns true if that
 // violates a safety rule.
-func (q *question) shorten(ctx context.Context, p Nodes, test string, run simtest.Request) (found bool, err error) {
+func (q *question) shorten(ctx context.Context, p Nodes, test string, run order.Request) (found bool, err error) {
 	if q.over() {
 		return false, nil
 	}
@@ -417,8 +419,8 @@ func (q *question) confirm(ctx context.Context, a *Answer) (bool, error) {
 			return false, err
 		}
 	}
-	endless := a.Failure.Cause == simtest.Budget
-	var other *simtest.Failure // goroutines may run in another order, and then the test fails in another way
+	endless := a.Failure.Cause == result.Budget
+	var other *result.Failure // goroutines may run in another order, and then the test fails in another way
 	for range confirmations {
 		f, without, err := q.engine.rerun(ctx, testrun.Tests{Without: q.without, Diagram: !endless}, a)
 		q.use(without.Used)
@@ -429,7 +431,7 @@ func (q *question) confirm(ctx context.Context, a *Answer) (bool, error) {
 		if f == nil {
 			continue
 		}
-		if now := f.Cause == simtest.Budget; now != endless {
+		if now := f.Cause == result.Budget; now != endless {
 			if endless = now; !endless {
 				other = f
 			}

@@ -10,7 +10,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/order"
+	"distlabs/labrpc/result"
 	"distlabs/labrpc/source"
 	"distlabs/labrpc/tool/leaveout"
 	"distlabs/labrpc/tool/testrun"
@@ -18,8 +19,8 @@ import (
 
 // A scripted runner runs tests that take no time.
 type scripted struct {
-	run func(testrun.Tests) simtest.Result // of a test without some statements
-	all *[]string                          // the tests that have run without statements
+	run func(testrun.Tests) result.Result // of a test without some statements
+	all *[]string                         // the tests that have run without statements
 }
 
 func (s scripted) Test(_ context.Context, t testrun.Tests) (r testrun.Record, _ error) {
@@ -43,7 +44,7 @@ func (s scripted) Start(string, []int) Nodes { return withoutSchedules{} }
 
 type withoutSchedules struct{}
 
-func (withoutSchedules) Ask(simtest.Request) (testrun.Response, error) {
+func (withoutSchedules) Ask(order.Request) (testrun.Response, error) {
 	return testrun.Response{}, testrun.ErrUnsupported
 }
 
@@ -61,7 +62,7 @@ func run(a, b bool) {
 `
 
 // guard returns an engine for the program above, and the numbers of its if statement and of the sides a and b.
-func guard(t *testing.T, run func(testrun.Tests) simtest.Result) (e *Engine, ran *[]string, whole, a, b int) {
+func guard(t *testing.T, run func(testrun.Tests) result.Result) (e *Engine, ran *[]string, whole, a, b int) {
 	p, err := NewProgram(source.New(map[string][]byte{"lab.go": []byte(guarded)}))
 	require.NoError(t, err)
 	number := func(text string) int {
@@ -79,9 +80,9 @@ func guard(t *testing.T, run func(testrun.Tests) simtest.Result) (e *Engine, ran
 
 // The test that fails without a whole condition is the first one that runs without a part of it.
 func TestLeads(t *testing.T) {
-	e, ran, whole, a, b := guard(t, func(t testrun.Tests) (r simtest.Result) {
+	e, ran, whole, a, b := guard(t, func(t testrun.Tests) (r result.Result) {
 		if r.Passed = t.Without == nil || t.Tests[0] != "TestC9A"; !r.Passed {
-			r.Failure = &simtest.Failure{Cause: simtest.Violation, Rule: "OneVote", Text: "two votes"}
+			r.Failure = &result.Failure{Cause: result.Violation, Rule: "OneVote", Text: "two votes"}
 		}
 		return r
 	})
@@ -105,11 +106,11 @@ func TestLeads(t *testing.T) {
 func TestUnfinished(t *testing.T) {
 	var e *Engine
 	slow := true
-	e, ran, whole, _, _ := guard(t, func(t testrun.Tests) simtest.Result {
+	e, ran, whole, _, _ := guard(t, func(t testrun.Tests) result.Result {
 		if slow {
 			time.Sleep(2 * e.Time)
 		}
-		return simtest.Result{Passed: true}
+		return result.Result{Passed: true}
 	})
 	e.raced = new(sync.Map)
 	e.whole.Parts[0].Runs = map[string]CheckedTest{ // each in its own process
@@ -137,11 +138,11 @@ func TestUnfinished(t *testing.T) {
 // If a failure does not happen again, the search continues with the other tests.
 func TestFailureHappensOnce(t *testing.T) {
 	failed := make(map[string]bool)
-	e, _, whole, _, _ := guard(t, func(t testrun.Tests) (r simtest.Result) {
+	e, _, whole, _, _ := guard(t, func(t testrun.Tests) (r result.Result) {
 		test := t.Tests[0]
 		if r.Passed = t.Without == nil || test == "TestB9A" || test == "TestA9A" && failed[test]; !r.Passed {
 			failed[test] = true
-			r.Failure = &simtest.Failure{Cause: simtest.Violation, Rule: "OneVote", Text: "two votes"}
+			r.Failure = &result.Failure{Cause: result.Violation, Rule: "OneVote", Text: "two votes"}
 		}
 		return r
 	})
@@ -155,11 +156,11 @@ func TestFailureHappensOnce(t *testing.T) {
 // A test that fails in another way when it runs again has failed. This is an answer, even if there was no time
 // for the run that explains it.
 func TestOtherFailure(t *testing.T) {
-	endless := &simtest.Failure{Cause: simtest.Budget, Rule: simtest.RealBudget, Text: "the test has not ended"}
+	endless := &result.Failure{Cause: result.Budget, Rule: result.RealBudget, Text: "the test has not ended"}
 	runs := 0
-	e, _, whole, _, _ := guard(t, func(t testrun.Tests) (r simtest.Result) {
+	e, _, whole, _, _ := guard(t, func(t testrun.Tests) (r result.Result) {
 		if r.Passed = t.Without == nil || t.Tests[0] != "TestB9A"; !r.Passed {
-			r.Failure = &simtest.Failure{Cause: simtest.Violation, Rule: "OneVote", Text: "two votes"}
+			r.Failure = &result.Failure{Cause: result.Violation, Rule: "OneVote", Text: "two votes"}
 			runs++
 			if runs%2 == 1 {
 				r.Failure = endless
@@ -179,7 +180,7 @@ func TestOtherFailure(t *testing.T) {
 func TestStoppedTest(t *testing.T) {
 	var r testrun.Record
 	var q question
-	r.Results = []simtest.Result{{Test: "TestA9A/one", Passed: true}, {Test: "TestB9A", Passed: true}}
+	r.Results = []result.Result{{Test: "TestA9A/one", Passed: true}, {Test: "TestB9A", Passed: true}}
 	r.Output = "=== RUN   TestB9A\n--- PASS: TestB9A (0.00s)\n=== RUN   TestC9A\n--- PASS: TestC9A (0.00s)\n" +
 		"=== RUN   TestA9A\n=== RUN   TestA9A/one\n=== RUN   TestA9A/two\n"
 	q.count(&r, true)
@@ -188,7 +189,7 @@ func TestStoppedTest(t *testing.T) {
 
 // Without a lock, the search is finished when all tests have run with the race detector, too.
 func TestRacesUnfinished(t *testing.T) {
-	e, _, whole, _, _ := guard(t, func(testrun.Tests) simtest.Result { return simtest.Result{Passed: true} })
+	e, _, whole, _, _ := guard(t, func(testrun.Tests) result.Result { return result.Result{Passed: true} })
 	e.raced = new(sync.Map)
 	ask := func(latest time.Time, before Tried) Tried {
 		q := &question{

@@ -5,7 +5,7 @@ import (
 	"context"
 	"time"
 
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/order"
 	"distlabs/labrpc/tool/testrun"
 )
 
@@ -22,7 +22,7 @@ type Runner interface {
 
 // Nodes are the nodes of a test, which can follow schedules. A [testrun.Process] implements it.
 type Nodes interface {
-	Ask(simtest.Request) (testrun.Response, error)
+	Ask(order.Request) (testrun.Response, error)
 	Diagram() ([]byte, error) // returns the diagram of the last run
 	Stop()
 }

@@ -7,7 +7,7 @@ import (
 
 	"distlabs/labrpc/explore"
 	"distlabs/labrpc/internal/say"
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/result"
 )
 
 // Heading returns what goes wrong without the statement, in one sentence that ends with a colon or a period.
@@ -29,9 +29,9 @@ func (a *Answer) Heading() string {
 		after = " at the start:"
 	}
 	switch {
-	case a.Kind == Safety || a.Kind == Liveness && a.Failure.Rule != simtest.Assertion:
+	case a.Kind == Safety || a.Kind == Liveness && a.Failure.Rule != result.Assertion:
 		return fmt.Sprintf("%s, %s is violated%s", a.opening(), a.Failure.Rule, after)
-	case a.Failure.Cause == simtest.Panicked:
+	case a.Failure.Cause == result.Panicked:
 		return fmt.Sprintf("%s, the program panics%s", a.opening(), after)
 	}
 	return fmt.Sprintf("%s, the program fails%s", a.opening(), after)
@@ -120,7 +120,7 @@ func (a *Answer) Conclusion() (lines []string) {
 	for _, line := range a.Failure.Detail {
 		lines = append(lines, "    "+line)
 	}
-	if a.Failure.Why != "" && a.Failure.Cause == simtest.Violation {
+	if a.Failure.Why != "" && a.Failure.Cause == result.Violation {
 		lines = append(lines, a.Failure.Why)
 	}
 	return lines
@@ -141,7 +141,7 @@ func (a *Answer) Margin() string {
 	case Unreached:
 		return "no test runs it"
 	}
-	if a.Failure.Cause == simtest.Panicked {
+	if a.Failure.Cause == result.Panicked {
 		return "panic"
 	}
 	return a.Failure.Rule

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"time"
 
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/result"
 	"distlabs/labrpc/tool/testrun"
 )
 
@@ -50,12 +50,12 @@ func (e *Engine) Violations(ctx context.Context, number int, cost time.Duration)
 		return nil, errors.Join(err, ctx.Err())
 	}
 	v := &Violations{Cost: cost, Reports: make(map[string]Violated)}
-	outOfTime := func(run simtest.Result) bool { return run.Failure != nil && run.Failure.Rule == simtest.RealBudget }
+	outOfTime := func(run result.Result) bool { return run.Failure != nil && run.Failure.Rule == result.RealBudget }
 	v.Endless = r.Slow || slices.ContainsFunc(r.Results, outOfTime)
 	if r.Slow {
 		r.Results = nil // they depend on the speed of the computer
 	}
-	slices.SortStableFunc(r.Results, func(a, b simtest.Result) int {
+	slices.SortStableFunc(r.Results, func(a, b result.Result) int {
 		return cmp.Or(e.whole.PartOf(a.Test)-e.whole.PartOf(b.Test), cmp.Compare(a.Events, b.Events))
 	})
 	for _, run := range r.Results {
@@ -66,7 +66,7 @@ func (e *Engine) Violations(ctx context.Context, number int, cost time.Duration)
 		}
 		report.Rules = append(report.Rules, run.Violated...)
 		v.Reports[test] = report
-		violatesRule := f != nil && f.Cause == simtest.Violation && f.Rule != simtest.Assertion
+		violatesRule := f != nil && f.Cause == result.Violation && f.Rule != result.Assertion
 		sameRule := func(a Answer) bool { return a.Failure.Rule == f.Rule }
 		if violatesRule && !slices.ContainsFunc(v.Failures, sameRule) {
 			a := Answer{Statement: e.Program.Statement(number), Failure: f, Test: test, Seed: run.Seed}

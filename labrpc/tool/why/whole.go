@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/result"
 )
 
 // Whole describes the runs of the whole program.
@@ -16,10 +16,10 @@ type Whole struct {
 // Checked describes the runs of the whole program in the tests of a part.
 type Checked struct {
 	Part
-	Failure *simtest.Failure `json:"failure,omitempty"` // the first one
-	Failed  string           `json:"failed,omitempty"`  // its test
-	Reached []int            `json:"reached"`           // the numbers of the statements that the tests have run
-	World   string           `json:"world,omitempty"`   // a test whose nodes can follow schedules
+	Failure *result.Failure `json:"failure,omitempty"` // the first one
+	Failed  string          `json:"failed,omitempty"`  // its test
+	Reached []int           `json:"reached"`           // the numbers of the statements that the tests have run
+	World   string          `json:"world,omitempty"`   // a test whose nodes can follow schedules
 
 	Runs map[string]CheckedTest `json:"runs"` // by test
 }

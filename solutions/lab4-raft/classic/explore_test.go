@@ -11,9 +11,9 @@ import (
 	"distlabs/lab4-raft/rafttest"
 	"distlabs/labrpc"
 	"distlabs/labrpc/explore"
-	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/order"
 	"distlabs/labrpc/tool/testrun"
-	"distlabs/solutions/lab4-raft/classic"
+	raft "distlabs/solutions/lab4-raft/classic"
 )
 
 // The next test explores this one, which has a scripted server.
@@ -42,7 +42,7 @@ func TestDecreasingTermsAreFound(t *testing.T) {
 	require.NoError(t, err)
 	p := &testrun.Process{Test: "TestDecreasingTerms", Binary: binary, Dir: "."}
 	defer p.Stop()
-	found, err := p.Ask(simtest.Request{Seed: 1, Runs: 1})
+	found, err := p.Ask(order.Request{Seed: 1, Runs: 1})
 	require.NoError(t, err)
 	require.NotNil(t, found.Failure)
 	require.Equal(t, rafttest.TermsNeverDecrease, found.Failure.Rule)
@@ -55,7 +55,7 @@ func TestScheduleIsRepeated(t *testing.T) {
 	require.NoError(t, err)
 	scripted := &testrun.Process{Test: "TestScriptedServer", Binary: binary, Dir: "."}
 	defer scripted.Stop()
-	_, err = scripted.Ask(simtest.Request{Seed: 1, Runs: 1})
+	_, err = scripted.Ask(order.Request{Seed: 1, Runs: 1})
 	require.ErrorIs(t, err, testrun.ErrUnsupported)
 
 	p := &testrun.Process{Test: "TestLeaderCrashesAndComesBack", Binary: binary, Dir: "."}
@@ -63,10 +63,10 @@ func TestScheduleIsRepeated(t *testing.T) {
 	const runs = 10
 	leaders := 0
 	for seed := uint64(1); seed <= runs; seed++ {
-		random, err := p.Ask(simtest.Request{Seed: seed, Runs: 1})
+		random, err := p.Ask(order.Request{Seed: seed, Runs: 1})
 		require.NoError(t, err)
 		require.Nil(t, random.Failure)
-		again, err := p.Ask(simtest.Request{Seed: seed, Steps: random.Steps})
+		again, err := p.Ask(order.Request{Seed: seed, Steps: random.Steps})
 		require.NoError(t, err)
 		for i := range again.Steps {
 			step := &again.Steps[i]

@@ -1,18 +1,13 @@
-package simtest
+package result
 
 import (
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
-	"distlabs/labrpc/internal/screen"
 	"distlabs/labrpc/trace"
 )
-
-// ResultSchema is the version of the format of run.json.
-const ResultSchema = 1
 
 // A Cause is a kind of failure. Every cause except Violation means that the rules of the
 // lab could not be checked to the end.
@@ -65,47 +60,10 @@ const CallReadsLater = "Call reads its arguments after you have unlocked the mut
 // Protect is the advice that is shown with a data race.
 const Protect = "Protect variables that several goroutines use with a mutex, or send the values through a channel."
 
-// A Result describes one run of one test. It is written as run.json into the artifact
-// directory of the test.
-type Result struct {
-	Schema     int           `json:"schema"` // the version of the format; see [ResultSchema]
-	Lab        string        `json:"lab"`
-	Test       string        `json:"test"`
-	Run        int           `json:"run,omitempty"`     // its number among the test's calls of [Run], from 1
-	Place      string        `json:"place,omitempty"`   // the test's line that started the run: "ring_test.go:436"
-	Harness    string        `json:"harness,omitempty"` // the version of the release; see [Harness]
-	Seed       uint64        `json:"seed,string"`
-	Processors int           `json:"processors"` // GOMAXPROCS of the run
-	Race       bool          `json:"race"`       // the race detector was on
-	RealTime   bool          `json:"realtime"`   // the run was in real time, not in virtual time
-	Passed     bool          `json:"passed"`
-	Failure    *Failure      `json:"failure,omitempty"`  // nil if the run has passed
-	Ignored    *Failure      `json:"ignored,omitempty"`  // in real time: a failure other than a data race
-	Violated   []string      `json:"violated,omitempty"` // with -sim.all: all violated rules, in their order
-	Cut        bool          `json:"cut,omitempty"`      // with -sim.all: the last violation has ended the run
-	Notes      []Note        `json:"notes,omitempty"`
-	Virtual    time.Duration `json:"virtual_ns"` // the length of the run in virtual time
-	Real       time.Duration `json:"real_ns"`    // the length of the run in real time
-	Used       time.Duration `json:"used_ns"`    // processor time, which other programs on the machine hardly change
-	Events     int64         `json:"events"`     // the number of events
-
-	Counts   map[string]int64 `json:"counts,omitempty"`   // see World.Count
-	Measured []string         `json:"measured,omitempty"` // see World.Measured
-
-	Hash string `json:"hash"` // a hash of the events, to compare runs
-
-	// Needed lists the statements that the run depends on, if the program has switches (see package leaveout).
-	Needed []int `json:"needed,omitempty"`
-
-	// Facts holds what the students' commands show about the failure of a watched run; see the flag -sim.watch. The
-	// grader does not read it, because the student's code can write this file. It takes [Failure.Changes] instead.
-	Facts *screen.Facts `json:"facts,omitempty"`
-}
-
 // A Failure describes what went wrong in a run. A [Result] holds the first one. The grader's reports use the same type,
 // with the paths of the files instead of their names.
 //
-// A checker or a test returns a [trace.RuleError]. This package makes a Failure from it.
+// A checker or a test returns a [trace.RuleError]. Package simtest makes a Failure from it.
 type Failure struct {
 	Cause    Cause         `json:"cause"`
 	Rule     string        `json:"rule"`               // "ElectionSafety"
@@ -129,7 +87,7 @@ type Failure struct {
 	Changes   []string `json:"changes,omitempty"`
 	Generated bool     `json:"generated,omitempty"` // Short is the story of the run itself, which was generated
 
-	// Origin shows that the code of an earlier lab, on which the tested code builds, is wrong. See [World.Blame].
+	// Origin shows that the code of an earlier lab, on which the tested code builds, is wrong. See World.Blame.
 	Origin []string `json:"origin,omitempty"`
 
 	Async bool `json:"-"` // see [trace.Rule.Async]; only the process that made the run needs it
@@ -137,19 +95,13 @@ type Failure struct {
 	Cycle []trace.Dependency `json:"-"` // see [trace.RuleError.Cycle]; only the pictures need it
 }
 
-// A Note is a remark that costs no points.
-type Note struct {
-	Rule string `json:"rule"`
-	Text string `json:"text"`
-}
-
 // Headline returns the rule, the time and what happened.
 func (f *Failure) Headline() string {
-	return fmt.Sprintf("%s at %s: %s", f.title(), trace.Seconds(f.At), f.Text)
+	return fmt.Sprintf("%s at %s: %s", f.Title(), trace.Seconds(f.At), f.Text)
 }
 
-// title returns "CommitRule violated", or only the name if it does not name a rule: "HandlerPanic".
-func (f *Failure) title() string {
+// Title returns "CommitRule violated", or only the name if it does not name a rule: "HandlerPanic".
+func (f *Failure) Title() string {
 	if f.Cause == Violation && f.Rule != Assertion {
 		return f.Rule + " violated"
 	}
@@ -187,6 +139,30 @@ func (f *Failure) String() string { return f.Explain() + "\nreproduce:  " + f.Ag
 // Like reports whether f and other agree in their cause and their rule.
 func (f Failure) Like(other Failure) bool { return f.Cause == other.Cause && f.Rule == other.Rule }
 
+// Repeatable reports whether a schedule can repeat the failure.
+func (f *Failure) Repeatable() bool {
+	return f.Cause == Violation || f.Cause == Panicked || f.Cause == Misuse
+}
+
+// IsSame reports whether a repetition has failed with the same rule, time and sentence. again may be nil.
+func (f *Failure) IsSame(again *Failure) bool {
+	return again != nil && f.Like(*again) && again.At == f.At && again.Text == f.Text
+}
+
+// Explained copies into f what a watched repetition of the run has recorded; see the flag -sim.watch. It reports false,
+// and changes nothing, if the repetition has not failed in the same way.
+func (f *Failure) Explained(again *Failure) bool {
+	if !f.IsSame(again) {
+		return false
+	}
+	f.Changes = again.Changes
+	f.Origin = again.Origin
+	if again.Generated {
+		f.Short = again.Short
+	}
+	return true
+}
+
 // Sentence returns the text without the node at its beginning, for reports that show the node
 // separately.
 func (f Failure) Sentence() string {
@@ -215,12 +191,4 @@ func (f *Failure) MapFiles(replace func(name string) (string, error)) error {
 		f.Trace, err = replace(f.Trace)
 	}
 	return err
-}
-
-// span returns a length of time in one unit, such as "250ms", "1.5s" or "600s".
-func span(d time.Duration) string {
-	if d = d.Round(time.Millisecond); d < time.Second {
-		return d.String()
-	}
-	return strconv.FormatFloat(d.Seconds(), 'f', -1, 64) + "s"
 }

@@ -1,4 +1,4 @@
-package simtest
+package course
 
 // Processors returns the number of processors for a run, in the grader and on a student's computer alike.
 //
