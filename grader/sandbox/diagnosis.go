@@ -156,7 +156,7 @@ func (m Machine) Diagnose(tried ...*Failure) *Unavailable {
 		u.Reason = "a sandbox needs Linux, but this system is " + m.System
 		u.Advice = "Run the grader in a Linux container"
 		u.Lines = []string{
-			`printf 'FROM golang\nRUN apt-get update && apt-get install -y bubblewrap\n' | docker build -t distlabs -`,
+			`printf 'FROM golang:1.27\nRUN apt-get update && apt-get install -y bubblewrap\n' | docker build -t distlabs -`,
 			"docker run --rm -it " + dockerRights + ` -v "${PWD}:${PWD}" -w "${PWD}" ` +
 				"-v distlabs-go:/go -e HOME=/go -e GRADER_SALT distlabs bash",
 		}
