@@ -10,7 +10,7 @@ import (
 // noLab replaces this line and everything after it.
 const staffLine = "-include grader/staff.mk"
 
-// inputChecks is the file that the Makefile includes to check its command line. Older commits don't have it.
+// inputChecks is the file that the Makefile includes to check its command line.
 const inputChecks = "labrpc/input.mk"
 
 // labMakefile is the Makefile of a lab that doesn't have its own. The README promises one in every lab's folder.

@@ -365,9 +365,8 @@ func isFramework(dir string) bool {
 	return top == "labrpc" || top == "labgob"
 }
 
-// scoring lists the packages of the grader that turn a submission into points. Before version 0.22, the runner was
-// in grader/trial.
-var scoring = []string{"grader/runner", "grader/trial", "grader/marks"}
+// scoring lists the packages of the grader that turn a submission into points.
+var scoring = []string{"grader/runner", "grader/marks"}
 
 // tools lists the folders of the framework that don't run with a test.
 var tools = []string{"labrpc/cmd/", "labrpc/tool/", "labrpc/cluster/"}
