@@ -71,7 +71,7 @@ func checkGoVersion(ctx context.Context, course *runner.Course) error {
 // goVersionAdvice returns the advice for an unusable version of Go.
 func goVersionAdvice() string {
 	return fmt.Sprintf("Nothing was graded, because the grades could be wrong. Switch to %s and rerun the "+
-		"command:\n    %s\nTo grade with this version anyway, add -any-go", computer.Newest(), goversion.PinCommand())
+		"command:\n    %s\nTo grade with this version anyway, add -any-go", computer.Tested, goversion.PinCommand())
 }
 
 // explainCompileError points out an untested version of Go if err reports that a test suite does not compile.

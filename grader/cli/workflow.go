@@ -92,7 +92,7 @@ func writeWorkflow(w io.Writer, c *runner.Course, lab *marks.Lab, parts []string
 	}
 	return workflow.Execute(w, map[string]any{
 		"Lab":       lab.Dir,
-		"Go":        strings.TrimPrefix(version.Lang(computer.Tested[0]), "go"),
+		"Go":        strings.TrimPrefix(version.Lang(computer.Tested), "go"),
 		"Paths":     strings.Join(paths, ", "),
 		"Tests":     lines,
 		"Only":      onlyTests(c, lab, parts),

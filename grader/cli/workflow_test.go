@@ -202,6 +202,6 @@ func TestWorkflowOfParts(t *testing.T) {
 func TestWorkflowInstallsTheNewestPatch(t *testing.T) {
 	setup := workflowOf(t, &realCourse(t).Labs[0]).Jobs["test"].Steps[1].With
 	require.Regexp(t, `^1\.\d+\.x$`, setup["go-version"])
-	require.Contains(t, computer.Tested[0], strings.TrimSuffix(setup["go-version"], "x"))
+	require.Contains(t, computer.Tested, strings.TrimSuffix(setup["go-version"], "x"))
 	require.Equal(t, "true", setup["check-latest"])
 }

@@ -165,7 +165,7 @@ func (r *Release) readme() (err error) {
 }
 
 func (r *Release) readmeText(onSite bool) ([]byte, error) {
-	data := readmeData{Version: r.Version, Go: computer.Newest(), Late: r.lateRules(), OnSite: onSite}
+	data := readmeData{Version: r.Version, Go: computer.Tested, Late: r.lateRules(), OnSite: onSite}
 	data.Name, data.Contact = r.course.nameAndContact()
 	data.First, data.Part = r.start()
 	data.Schedule = r.course.Settings.Schedule(r.labs...)

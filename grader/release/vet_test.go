@@ -32,7 +32,7 @@ func TestVetStopsOnlyForGoTest(t *testing.T) {
 		alwaysTrue  = "package a\n\nfunc F() bool { return F != nil }\n"
 		wrongType   = "package a\n\nvar A int = true\n"
 	)
-	tested := computer.Newest()
+	tested := computer.Tested
 	for _, c := range []struct {
 		code, version, says string
 		stops, advises      bool

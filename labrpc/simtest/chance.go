@@ -34,17 +34,9 @@ func derived(seed uint64, source string) uint64 {
 	return binary.LittleEndian.Uint64(sum[:])
 }
 
-// settings is GODEBUG without randseednop. With tracebacklabels, a stack dump contains
-// the labels of each goroutine, which name its node.
-var settings = func() string {
-	s := os.Getenv("GODEBUG")
-	if s != "" {
-		s += ","
-	}
-	return s + "tracebacklabels=1"
-}()
-
-func init() { os.Setenv("GODEBUG", settings) }
+// settings is the GODEBUG that seedMathRand extends. Go prints the labels that name a goroutine's node by default, but
+// stops as soon as a program changes GODEBUG, unless the new value asks for them.
+var settings = os.Getenv("GODEBUG") + ",tracebacklabels=1"
 
 // seedMathRand seeds the global source of math/rand. Calls of rand.Seed in the code
 // under test have no effect, as everywhere since Go 1.24: nodes that seed it with the

@@ -57,11 +57,11 @@ func (g Goroutine) Bubble() string {
 }
 
 // Label returns the value of a label that package pprof has set, or "". Neither key nor value may
-// contain punctuation. The runtime prints labels only with GODEBUG=tracebacklabels=1.
+// contain punctuation.
 func (g Goroutine) Label(key string) string {
 	for label := range strings.SplitSeq(g.labels, ", ") {
 		name, value, _ := strings.Cut(label, ": ")
-		if strings.Trim(name, `"`) == key {
+		if name == key {
 			return strings.Trim(value, `"`)
 		}
 	}

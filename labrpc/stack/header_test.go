@@ -40,7 +40,6 @@ func TestParseHeader(t *testing.T) {
 
 // The version of Go that runs this test prints a header that can be read.
 func TestSelf(t *testing.T) {
-	t.Setenv("GODEBUG", "tracebacklabels=1")
 	synctest.Test(t, func(t *testing.T) {
 		pprof.Do(t.Context(), pprof.Labels("node", "3"), func(context.Context) {
 			g, ok := Self()

@@ -242,13 +242,13 @@ func untestedGo(t *testing.T, s *starter) {
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "go"), []byte(command), 0o755))
 	t.Setenv("PATH", dir+":"+os.Getenv("PATH"))
 	s.write("labrpc/cmd/lab-main/main.go", mainSource+"\n// Not compiled yet.\n")
-	for version, advises := range map[string]bool{"go1.99.0": true, computer.Newest(): false} {
+	for version, advises := range map[string]bool{"go1.99.0": true, computer.Tested: false} {
 		t.Setenv("VERSION", version)
 		status, _, errs := s.run("test")
 		require.Equal(t, 2, status)
 		require.Contains(t, errs, "too old")
 		require.Equal(t, advises, strings.Contains(errs, "not been tested with "+version), errs)
-		require.Equal(t, advises, strings.Contains(errs, "go env -w GOTOOLCHAIN="+computer.Newest()), errs)
+		require.Equal(t, advises, strings.Contains(errs, "go env -w GOTOOLCHAIN="+computer.Tested), errs)
 	}
 }
 

@@ -1,6 +1,6 @@
 // Package computer runs the go command, and recognises its errors that the computer causes, such as a full disk, so
 // that they are not mistaken for errors in a student's code. It also defines the flags with which all tests are built,
-// explains long compilations, lists the tested versions of Go, and tells students how to switch to one.
+// explains long compilations, names the tested version of Go, and tells students how to switch to it.
 //
 // The program lab uses this package before anything else is compiled, and when the rest of the course doesn't compile,
 // so it imports little.

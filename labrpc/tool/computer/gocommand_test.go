@@ -46,7 +46,7 @@ func TestBuildErrorPointsOutAnUntestedGo(t *testing.T) {
 		t.Setenv("VERSION", "go1.99.0")
 		text := BuildError("project", "", output).Error()
 		require.Equal(t, advises, strings.HasSuffix(text, HowToSwitch()), text)
-		t.Setenv("VERSION", Newest())
+		t.Setenv("VERSION", Tested)
 		require.NotContains(t, BuildError("project", "", output).Error(), "GOTOOLCHAIN")
 	}
 }

@@ -4,22 +4,16 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
-	"slices"
 	"strings"
 )
 
-// Tested lists the versions with which CI runs all tests, the oldest first. CI reads them from this line.
-var Tested = []string{"go1.27.5"}
+// Tested is the version of Go that the course is written for and tested with. CI reads it from this line.
+var Tested = "go1.27.5"
 
-// Newest returns the newest tested version.
-func Newest() string { return Tested[len(Tested)-1] }
-
-// IsTested reports whether a version, as go env prints it, is a patch release of a tested one. A release candidate is
-// not, and neither is a Go with experiments ("go1.27.1-X:simd").
+// IsTested reports whether a version, as go env prints it, differs from [Tested] at most in its patch number. A release
+// candidate is untested, and so is a Go with experiments ("go1.27.1-X:simd").
 func IsTested(version string) bool {
-	return !strings.Contains(version, "X:") && slices.ContainsFunc(Tested, func(tested string) bool {
-		return strings.HasPrefix(version, tested[:strings.LastIndexByte(tested, '.')+1])
-	})
+	return !strings.Contains(version, "X:") && strings.HasPrefix(version, Tested[:strings.LastIndexByte(Tested, '.')+1])
 }
 
 // Untested returns the version of the go command in the PATH if the course has not been tested with it. It returns ""
@@ -34,13 +28,13 @@ func Untested(env ...string) string {
 	return ""
 }
 
-// HowToSwitch returns the instructions for switching to the newest tested version, and back.
+// HowToSwitch returns the instructions for switching to the tested version, and back.
 func HowToSwitch() string {
 	first := ""
 	if os.Getenv("GOTOOLCHAIN") != "" { // conda sets it, and it overrides go env -w
 		first = "unset the environment variable GOTOOLCHAIN, and then "
 	}
-	return "To switch to a tested version, " + first + "run:\n    go env -w GOTOOLCHAIN=" + Newest() +
+	return "To switch to a tested version, " + first + "run:\n    go env -w GOTOOLCHAIN=" + Tested +
 		"\nTo undo this after the course, or if the download fails, run:\n    go env -w GOTOOLCHAIN=auto"
 }
 

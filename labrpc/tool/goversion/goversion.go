@@ -1,7 +1,7 @@
-// Package goversion decides whether the course works with a version of Go, and tells the staff how to switch to a
+// Package goversion decides whether the course works with a version of Go, and tells the staff how to switch to the
 // tested one.
 //
-// The course parses stack traces and data race reports, whose formats Go may change. So a version that is not in
+// The course parses stack traces and data race reports, whose formats Go may change. So any version other than
 // [computer.Tested] is tried before it is trusted: [Go.Try] compiles a few tiny programs, and checks what the course
 // reports about them.
 package goversion
