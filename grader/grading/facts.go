@@ -57,7 +57,7 @@ func (k *State) facts(lab *marks.Lab, past review.Past, now record.Update, grade
 		Now:              now,
 		Lab:              lab,
 		Grades:           grades,
-		At:               time.Now(),
+		At:               time.Now(), // a grading can take hours, and its upload exists only from now on
 		GradedAt:         k.When,
 		CollectedAt:      k.CollectedAt,
 		IsStopped:        k.Stopped,

@@ -12,6 +12,7 @@ package grading
 import (
 	"context"
 	"slices"
+	"time"
 
 	"distlabs/grader/intake"
 	"distlabs/grader/intake/class"
@@ -104,6 +105,7 @@ func find(course *runner.Course, lab *marks.Lab, o Options) (gr *Grading, err er
 	if gr.roster, err = record.ReadRoster(gr.Roster); err != nil {
 		return nil, err
 	}
+	gr.Now = time.Now() // the submissions and the roster that were just found can't be newer
 	sources, ignoresClones := gr.withoutNewClones(sources)
 	gr.previous.compareCohort(gr.cohort(sources))
 	if err := gr.settleColumn(); err != nil {

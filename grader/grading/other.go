@@ -5,7 +5,6 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-	"time"
 
 	"distlabs/grader/intake/class"
 	"distlabs/grader/intake/matching"
@@ -25,7 +24,7 @@ func (gr *Grading) asideFolder() string {
 	}
 	state, err := read(gr.Out)
 	if disk.IsDamaged(err) && len(grades) > 0 {
-		state.Lab, state.When = grades[0].Lab, time.Now()
+		state.Lab, state.When = grades[0].Lab, gr.Now
 	} else if err != nil {
 		return "" // there is no finished report
 	}

@@ -193,10 +193,10 @@ func (p *previous) noteLostEvidence(c *class.Class) map[string]class.Facts {
 		switch e := c.Entry(id); {
 		case e == nil:
 			facts := p.record.Submissions[id]
-			facts.EvidenceLostAt = time.Now()
+			facts.EvidenceLostAt = c.Dates.Now
 			ungraded[id] = facts
 		case e.Repository == nil || !e.Repository.HasCompleteFetches():
-			e.Facts.EvidenceLostAt = time.Now()
+			e.Facts.EvidenceLostAt = c.Dates.Now
 		}
 	}
 	return ungraded

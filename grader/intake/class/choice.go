@@ -21,7 +21,7 @@ func (r *Repository) facts() Facts {
 		facts.At = time.Time{} // each candidate has its own
 		facts.ChangedAt = was.ChangedAt
 		if was.Files != "" && facts.Files != was.Files && !r.hadCandidate(facts.Files) {
-			facts.ChangedAt = time.Now()
+			facts.ChangedAt = r.entry.class.Dates.Now
 		}
 	}
 	return facts

@@ -33,7 +33,10 @@ func (c *Class) readClone(ctx context.Context, src intake.Source) (intake.Source
 	}
 	record, unlock, err := fetch.Open(ctx, src.Path)
 	defer unlock()
-	found := &clone{readAt: time.Now(), fetches: record.Fetches, recordErr: err}
+	found := &clone{readAt: c.Dates.Now, fetches: record.Fetches, recordErr: err}
+	if fetchedAt := lastOf(record.Fetches); fetchedAt.After(found.readAt) { // a fetch has run since the grading began
+		found.readAt = fetchedAt
+	}
 	inspected := c.inspect(src)
 	isCheckout := usesCheckout(src)
 	if isCheckout && inspected.History == nil && !inspected.Unread && record.Fetches != nil {
@@ -131,7 +134,7 @@ func (r *Repository) storedEvidence() commits.Evidence {
 // forRegrade returns the stored evidence with its gaps filled, and its head after it was read. inspected is the commit that
 // counted.
 func (r *Repository) forRegrade(e commits.Evidence, inspected intake.Source) (_ commits.Evidence, head intake.Source) {
-	e.ReadAt = calendar.Or(e.ReadAt, time.Now())
+	e.ReadAt = calendar.Or(e.ReadAt, r.entry.class.Dates.Now)
 	if e.Head != "" {
 		return e, r.entry.class.readCommit(r.entry.Source, e.Head)
 	}
@@ -301,7 +304,7 @@ func (r *Repository) listBranches() {
 	}
 	e.Branches = r.graph.BranchesOutside(e.Head)
 	if isRegrade {
-		e.BranchesAt = time.Now()
+		e.BranchesAt = r.entry.class.Dates.Now
 	}
 	if (isRegrade || e.Fetches != nil) && !hasNewClosingTime { // the default branch may have moved since Head was read
 		e.Branches = slices.DeleteFunc(e.Branches, func(b commits.Branch) bool { return b.IsDefault })

@@ -9,7 +9,6 @@ import (
 	"slices"
 	"strings"
 	"text/tabwriter"
-	"time"
 
 	"distlabs/grader/intake"
 	"distlabs/grader/intake/deadline"
@@ -213,7 +212,7 @@ func (p *Preview) Write(w io.Writer) error {
 		} else if place.Unclear != "" {
 			where = "uncertain"
 		}
-		row(name, place.Person, where, "", describeDeadline(absent[0].Deadline), "", describeFreeDays(0, absent[0].balances, 0))
+		row(name, place.Person, where, "", p.describeDeadline(absent[0].Deadline), "", describeFreeDays(0, absent[0].balances, 0))
 		absent = absent[1:]
 	}
 	for _, l := range p.others() {
@@ -258,17 +257,17 @@ func (p *Preview) cells(l line, author int) []string {
 		submitted = format.Time(l.At.In(p.class.zone()))
 	}
 	freeDays := describeFreeDays(p.class.Lab.Late.Charge(l.Timing()).Free, l.entry.balances, author)
-	return []string{l.Where(), submitted, describeDeadline(l.entry.Facts.Deadline), p.howLate(l.Source), freeDays}
+	return []string{l.Where(), submitted, p.describeDeadline(l.entry.Facts.Deadline), p.howLate(l.Source), freeDays}
 }
 
 // describeDeadline returns a deadline, and where it comes from.
-func describeDeadline(d deadline.Deadline) string {
+func (p *Preview) describeDeadline(d deadline.Deadline) string {
 	switch {
 	case d.Open != "":
 		return "unknown"
 	case d.At.IsZero():
 		return "none"
-	case d.Unconfirmed && d.At.Before(time.Now()):
+	case d.Unconfirmed && d.At.Before(p.class.Dates.Now):
 		return fmt.Sprintf("%s (%s, but not on the platform)", format.Time(d.At), d.From)
 	}
 	return fmt.Sprintf("%s (%s)", format.Time(d.At), d.From)
@@ -390,7 +389,7 @@ func (p *Preview) Summary(w io.Writer) error {
 	if late > 0 && aboutCommits != nil { // the newest commits may be meant for the lab's next deadline
 		caveat += " (before choosing which commits count)"
 	}
-	offset := time.Now().In(p.class.zone()).Format("MST, UTC-07:00")
+	offset := p.class.Dates.Now.In(p.class.zone()).Format("MST, UTC-07:00")
 	_, err := fmt.Fprintf(w, "%s: %d %s, %d late%s; times are in %s\n", p.class.Lab.Dir,
 		len(sources), format.Plural(len(sources), "submission"), late, caveat, offset)
 	return err

@@ -25,7 +25,7 @@ func previewOf(t *testing.T, file string, sources []intake.Source) *Preview {
 		roster, err = people.Read(file)
 		require.NoError(t, err)
 	}
-	c := New(Inputs{Lab: markstest.Toy(), Dates: &deadline.Dates{Zone: "Europe/Berlin"}, Roster: roster}, sources, nil)
+	c := New(Inputs{Lab: markstest.Toy(), Dates: &deadline.Dates{Zone: "Europe/Berlin", Now: time.Now()}, Roster: roster}, sources, nil)
 	for _, e := range c.Entries {
 		e.contents = e.Source
 	}

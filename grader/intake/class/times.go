@@ -25,11 +25,11 @@ const filesOlderBy = 24 * time.Hour
 func (e *Entry) settleTime() {
 	c, facts := e.class, &e.Facts
 	facts.Files = e.contents.Digest
-	facts.SeenAt = time.Now()
+	facts.SeenAt = c.Dates.Now
 	if c.IsRegrade {
 		facts.ReadAt = e.was.ReadAt
 	} else if e.contents.IsRepository() {
-		facts.ReadAt = time.Now()
+		facts.ReadAt = c.Dates.Now
 	}
 	e.compareFiles()
 	if remark := e.chooseTime(); remark != "" {
@@ -58,7 +58,7 @@ func (e *Entry) compareFiles() {
 		facts.SeenAt = calendar.Or(was.SeenAt, calendar.Or(e.class.previous.GradedAt, facts.SeenAt))
 	} else if was.Files != "" && facts.Files != "" {
 		facts.StaleTime = cmp.Or(was.WorksheetTime, was.StaleTime)
-		facts.ChangedAt = time.Now()
+		facts.ChangedAt = e.class.Dates.Now
 	}
 }
 
@@ -164,7 +164,7 @@ func (c *Class) aboutTimes() (warnings []warning.Warning) {
 	}
 	var unconfirmed []string
 	for team, deadline := range c.deadlines {
-		if deadline.Unconfirmed && time.Since(deadline.At) > c.Dates.Grace {
+		if deadline.Unconfirmed && c.Dates.Now.Sub(deadline.At) > c.Dates.Grace {
 			unconfirmed = append(unconfirmed, format.Plain(team.String()))
 		}
 	}

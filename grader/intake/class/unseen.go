@@ -99,7 +99,7 @@ func (u Unseen) IsRepository(src intake.Source) bool {
 // noteListing adds the problems with the submission's listing to the facts.
 func (e *Entry) noteListing() {
 	listing := e.class.Unseen.listingOf(e.Source)
-	isDue := !e.Source.Deadline.IsZero() && e.Source.Deadline.Before(time.Now())
+	isDue := !e.Source.Deadline.IsZero() && e.Source.Deadline.Before(e.class.Dates.Now)
 	if listing.IsUnfetched && !e.class.IsRegrade {
 		listing.IsUnfetched = !e.needsNoFetch()
 	} else if isDue && e.hasLostRecord() && !e.needsNoFetch() {

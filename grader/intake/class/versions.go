@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"time"
 
 	"distlabs/grader/intake"
 	"distlabs/grader/intake/matching"
@@ -17,12 +16,11 @@ import (
 
 // reviewUploads tells the matching what the uploads contain.
 func (c *Class) reviewUploads(lab *marks.Lab) {
-	now := time.Now()
 	for _, e := range slices.Concat(c.Entries, c.Discarded) {
-		e.describeUpload(lab, now)
+		e.describeUpload(lab)
 	}
 	c.Matching.Review(matching.Times{
-		Now:           now,
+		Now:           c.Dates.Now,
 		RosterSaved:   c.RosterSaved,
 		Previous:      c.previous.PastDeadline,
 		PreviousOnLab: c.previous.PastDeadlineOnLab,
@@ -30,7 +28,7 @@ func (c *Class) reviewUploads(lab *marks.Lab) {
 }
 
 // describeUpload sets the fields of e.Upload that [matching.Matching.Review] needs.
-func (e *Entry) describeUpload(lab *marks.Lab, now time.Time) {
+func (e *Entry) describeUpload(lab *marks.Lab) {
 	c, u, found := e.class, e.Upload, e.found
 	u.IsRepository = found.IsRepository()
 	isRead := !c.access.LacksSandbox
@@ -47,7 +45,7 @@ func (e *Entry) describeUpload(lab *marks.Lab, now time.Time) {
 		read = e.clone.head
 	}
 	u.IsBlank = u.IsContested && c.isBlank(found, lab)
-	u.Version = matching.Version{Contents: contentsOf(read), ListedAt: now}
+	u.Version = matching.Version{Contents: contentsOf(read), ListedAt: c.Dates.Now}
 	// A report of version 0.18 or older has only the digest of the graded files.
 	was, isGraded := c.previous.Facts[found.ID]
 	switch {

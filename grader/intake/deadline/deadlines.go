@@ -83,6 +83,7 @@ type UnmatchedRow struct {
 type deadlineResolver struct {
 	Deadlines
 	dates    *Dates
+	now      time.Time
 	zone     *time.Location
 	deadline time.Time // from the flag or from course.yaml, or zero
 	from     string    // the source of deadline
@@ -121,6 +122,7 @@ func (o *Dates) Grants(students []people.Team) (applied, unmatched []UnmatchedRo
 func (o *Dates) resolve(sources []intake.Source, students []people.Team, roster string) (*deadlineResolver, error) {
 	d := &deadlineResolver{
 		dates:         o,
+		now:           calendar.Or(o.Now, time.Now()),
 		sources:       sources,
 		students:      students,
 		roster:        roster,
@@ -229,7 +231,7 @@ func (d *deadlineResolver) compareWithPlatform() {
 			}) && !slices.ContainsFunc(rows, people.Row.IsLate)
 		}
 		if i >= len(d.sources) {
-			own.Unconfirmed = own.Unconfirmed || d.dates.Due.After(time.Now())
+			own.Unconfirmed = own.Unconfirmed || d.dates.Due.After(d.now)
 		} else if h := d.sources[i]; !h.At.IsZero() && !h.At.After(h.Due) {
 			own.Unconfirmed = true
 		}

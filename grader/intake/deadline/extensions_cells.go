@@ -109,7 +109,7 @@ func (f *extensionsFile) mayGrant(line sheet.Line, i int, read people.Row, gener
 		return read.Deadline == ""
 	case sheet.HandedIn:
 		// Once the deadline has passed, a submission time that is still to come must be a misplaced deadline.
-		return read.HandedIn == "" || read.Deadline == "" && general.Before(time.Now()) && f.extends(cell, time.Now().In(f.zone))
+		return read.HandedIn == "" || read.Deadline == "" && general.Before(f.now) && f.extends(cell, f.now.In(f.zone))
 	case sheet.Commit:
 		return read.Commit == "" || !isExtraTime(cell) || len(cell) < 4 || strings.Contains(cell, " ") // 1234d is a hash
 	case sheet.OtherHandedIn:
