@@ -5,6 +5,8 @@ import (
 	"flag"
 	"path/filepath"
 
+	"distlabs/labrpc/cmd/internal/build"
+	"distlabs/labrpc/cmd/internal/lab"
 	"distlabs/labrpc/course"
 )
 
@@ -31,21 +33,21 @@ func cluster(ctx context.Context, s session, args []string) error {
 	if err != nil {
 		return err
 	}
-	overlay = s.path(overlay)
-	*addresses = s.path(*addresses)
-	l, err := findLab(s, names[0])
+	overlay = s.workspace.Path(overlay)
+	*addresses = s.workspace.Path(*addresses)
+	l, err := s.workspace.Find(names[0])
 	if err == nil {
-		names[0] = l.name
+		names[0] = l.Name
 	} else if course.IsLab(names[0]) {
 		return err
-	} else if l, err = anyLab(s); err != nil { // a command such as restart, which lab-cluster handles
+	} else if l, err = s.workspace.AnyLab(); err != nil { // a command such as restart, which lab-cluster handles
 		return err
 	}
-	program, err := l.program(ctx, "lab-cluster")
+	program, err := build.Program(ctx, l, "lab-cluster")
 	if err != nil {
 		return err
 	}
-	flags := l.clusterFlags()
+	flags := clusterFlags(l)
 	fs.Visit(func(f *flag.Flag) {
 		if f.Name != "course" && f.Name != "parts" { // -parts has set -part
 			flags = append(flags, "-"+f.Name+"="+f.Value.String())
@@ -55,19 +57,6 @@ func cluster(ctx context.Context, s session, args []string) error {
 }
 
 // clusterFlags returns the flags that lab-cluster always needs.
-func (l lab) clusterFlags() []string {
-	return []string{"-self", l.self, "-root", l.root, "-out", filepath.Join(l.out, "cluster")}
-}
-
-// anyLab returns a lab of the course, for commands that only need the course.
-func anyLab(s session) (lab, error) {
-	root, err := findCourse(s)
-	if err != nil {
-		return lab{}, err
-	}
-	names, err := course.Labs(root)
-	if err != nil {
-		return lab{}, err
-	}
-	return findLab(s, names[0])
+func clusterFlags(l lab.Lab) []string {
+	return []string{"-self", l.Self, "-root", l.Root, "-out", filepath.Join(l.Out, "cluster")}
 }

@@ -5,6 +5,8 @@ import (
 	"os"
 	"os/exec"
 	"slices"
+
+	"distlabs/labrpc/cmd/internal/build"
 )
 
 // kv starts a client of the service that "lab cluster" runs. Flags are only possible before the command
@@ -15,18 +17,18 @@ func kv(ctx context.Context, s session, args []string) error {
 	if err := parseFlags(fs, args); err != nil {
 		return err
 	}
-	l, err := anyLab(s)
+	l, err := s.workspace.AnyLab()
 	if err != nil {
 		return err
 	}
-	program, err := l.program(ctx, "lab-cluster")
+	program, err := build.Program(ctx, l, "lab-cluster")
 	if err != nil {
 		return err
 	}
-	args = slices.Concat(l.clusterFlags(), []string{"kv"}, fs.Args())
+	args = slices.Concat(clusterFlags(l), []string{"kv"}, fs.Args())
 	cmd := exec.CommandContext(ctx, program, args...)
 	cmd.Cancel = func() error { return cmd.Process.Signal(os.Interrupt) }
-	cmd.Stdin, cmd.Stdout, cmd.Stderr = os.Stdin, s.out, s.err
+	cmd.Stdin, cmd.Stdout, cmd.Stderr = os.Stdin, s.term.Out, s.term.Err
 	if err := cmd.Run(); err != nil {
 		return reported(err)
 	}

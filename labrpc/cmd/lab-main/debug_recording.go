@@ -5,11 +5,11 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"slices"
-	"time"
 
+	"distlabs/labrpc/cmd/internal/failure"
+	"distlabs/labrpc/cmd/internal/lab"
+	"distlabs/labrpc/cmd/internal/run"
 	"distlabs/labrpc/files"
-	"distlabs/labrpc/internal/project"
 	"distlabs/labrpc/order"
 	"distlabs/labrpc/result"
 	"distlabs/labrpc/trace"
@@ -32,29 +32,29 @@ func (r recording) args() []string {
 
 // recordingOf returns the recording of a test, and the options of its run. Unless the student has asked for another run,
 // that is the one which failed last.
-func (s session) recordingOf(ctx context.Context, j job) (recording, runOptions, error) {
-	past := j.lab.pastFailure(s, j.test)
-	if past != nil && (j.seed != nil && *j.seed != past.seed || j.pauses && !past.hasPauses) {
+func (s session) recordingOf(ctx context.Context, j run.Job) (recording, run.Options, error) {
+	past := pastFailureOf(j.Lab, s, j.Test)
+	if past != nil && (j.Seed != nil && *j.Seed != past.seed || j.Pauses && !past.hasPauses) {
 		past = nil
 	}
 	if past == nil {
-		s.printf("Running %s …\n", j.test)
+		s.term.Printf("Running %s …\n", j.Test)
 	} else {
-		j.seed = &past.seed
-		j.pauses = past.hasPauses
+		j.Seed = &past.seed
+		j.Pauses = past.hasPauses
 		if past.isCurrent && past.isFinal {
-			r, err := past.recording(j.test, cannotBeReplayed)
-			return r, j.runOptions, err
+			r, err := past.recording(j.Test, cannotBeReplayed)
+			return r, j.Options, err
 		}
-		s.printf("Running %s with seed %d, which failed last time …\n", j.test, past.seed)
+		s.term.Printf("Running %s with seed %d, which failed last time …\n", j.Test, past.seed)
 	}
-	r, err := j.record(ctx, past)
-	return r, j.runOptions, err
+	r, err := recordRun(ctx, j, past)
+	return r, j.Options, err
 }
 
 // A pastFailure is the last failure that another command has stored for a test.
 type pastFailure struct {
-	savedFailure
+	failure.Saved
 	seed      uint64
 	hasPauses bool
 	headline  string
@@ -62,24 +62,24 @@ type pastFailure struct {
 	isFinal   bool // a repetition can add nothing, as after a deadlock, a data race or a crash of the process
 }
 
-// pastFailure returns the last stored failure of a test, or nil.
-func (l lab) pastFailure(s session, test string) *pastFailure {
-	dir, err := findFailureFolder(s, []string{l.name, test})
+// pastFailureOf returns the last stored failure of a test, or nil.
+func pastFailureOf(l lab.Lab, s session, test string) *pastFailure {
+	dir, err := failure.FindFolder(s.workspace, []string{l.Name, test})
 	if err != nil {
 		return nil
 	}
 	path := filepath.Join(dir, result.TraceFile)
 	info, err := os.Stat(path)
 	if err != nil {
-		s.printf("The last failure of %s left no trace, so the run that follows may be a different one.\n", test)
+		s.term.Printf("The last failure of %s left no trace, so the run that follows may be a different one.\n", test)
 		return nil
 	}
-	t, err := readEnd(path, 1<<20)
+	t, err := run.ReadEnd(path, 1<<20)
 	if err != nil {
 		return nil
 	}
-	p := &pastFailure{savedFailure: savedFailure{file: path}, seed: t.Header.Seed, isFinal: true}
-	p.isCurrent = l.without == "" && !l.hasChangedSince(info.ModTime())
+	p := &pastFailure{Saved: failure.Saved{File: path}, seed: t.Header.Seed, isFinal: true}
+	p.isCurrent = l.Without == "" && !l.HasChangedSince(info.ModTime())
 	for _, e := range t.Events {
 		if place, _ := e.Pause(); place != "" {
 			p.hasPauses = true
@@ -95,82 +95,71 @@ func (l lab) pastFailure(s session, test string) *pastFailure {
 	return p
 }
 
-// hasChangedSince reports whether a Go file of the lab, or of a lab that it builds on, was written after a time.
-func (l lab) hasChangedSince(t time.Time) bool {
-	return slices.ContainsFunc(project.Folders(l.dir), func(folder string) bool {
-		entries, _ := os.ReadDir(filepath.Join(l.root, folder)) // the compiler has just read it
-		return slices.ContainsFunc(entries, func(e os.DirEntry) bool {
-			info, err := e.Info()
-			return err == nil && filepath.Ext(e.Name()) == ".go" && info.ModTime().After(t)
-		})
-	})
-}
-
 // cannotBeReplayed is the remark on a failure that no schedule can repeat.
 const cannotBeReplayed = "This failure can't be replayed, so you are seeing the recording of the run that failed."
 
 // recording returns the stored recording of the failure.
 func (p *pastFailure) recording(test, remark string) (recording, error) {
-	page, err := p.diagram()
+	page, err := p.Diagram()
 	return recording{page: page, test: test, headline: p.headline, remark: remark}, err
 }
 
-// record runs the test as lab test does, and returns the recording to play. That is the stored one of a past failure if
-// the same code and seed don't fail in the same way now. past may be nil.
-func (j job) record(ctx context.Context, past *pastFailure) (recording, error) {
-	o, err := j.runForDiagram(ctx)
+// recordRun runs the test as lab test does, and returns the recording to play. That is the stored one of a past
+// failure if the same code and seed don't fail in the same way now. past may be nil.
+func recordRun(ctx context.Context, j run.Job, past *pastFailure) (recording, error) {
+	o, err := j.RunForDiagram(ctx)
 	if err != nil {
 		return recording{}, err
 	}
-	o.keepLive()
-	if past != nil && past.isCurrent && !o.isLike(past) {
+	o.KeepLive()
+	if past != nil && past.isCurrent && !isLike(o, past) {
 		const remark = "This failure didn't repeat, so you are seeing the recording of the run that failed."
-		return past.recording(j.test, remark)
+		return past.recording(j.Test, remark)
 	}
-	r := recording{page: filepath.Join(j.dir, result.HTMLFile), test: j.test, headline: o.headline}
+	r := recording{page: filepath.Join(j.Dir, result.HTMLFile), test: j.Test, headline: o.Headline}
 	switch {
-	case o.passed:
-		r.page, err = j.drawPass(ctx)
-	case o.isRecorded && o.canBeWatched():
-		o.watch()
-		r.test = o.best.Test
-		r.headline = o.best.Failure.Headline()
+	case o.Passed:
+		r.page, err = drawPass(ctx, j)
+	case o.IsRecorded && o.CanBeWatched():
+		o.Watch()
+		r.test = o.Best.Test
+		r.headline = o.Best.Failure.Headline()
 	default:
 		r.remark = cannotBeReplayed
 	}
 	if err == nil && !files.Exists(r.page) {
 		r.remark = "The test left no run to step through."
-		err = o.drawEmpty(r.page)
+		err = drawEmpty(o, r.page)
 	}
 	return r, err
 }
 
 // isLike reports whether a run shows a past failure. A generated run may have been shortened since.
-func (o *outcome) isLike(past *pastFailure) bool {
-	return o.isRecorded && (o.isGenerated() || o.best.Failure.Headline() == past.headline)
+func isLike(o *run.Outcome, past *pastFailure) bool {
+	return o.IsRecorded && (o.IsGenerated() || o.Best.Failure.Headline() == past.headline)
 }
 
 // drawPass repeats the first run of a test that has passed, and returns the path of its diagram. The file is missing if
 // the test has no runs.
-func (j job) drawPass(ctx context.Context) (page string, err error) {
-	page = filepath.Join(j.dir, result.PassedFile)
-	j.stretch = &order.Stretch{First: true}
-	for _, j.show = range []bool{true, false} { // reading the nodes calls the student's code, which may change the run
-		if _, err := j.run(ctx); err != nil {
+func drawPass(ctx context.Context, j run.Job) (page string, err error) {
+	page = filepath.Join(j.Dir, result.PassedFile)
+	j.Stretch = &order.Stretch{First: true}
+	for _, j.Show = range []bool{true, false} { // reading the nodes calls the student's code, which may change the run
+		if _, err := j.Run(ctx); err != nil {
 			return "", err
 		}
 		if diagram, err := os.ReadFile(page); err == nil {
-			return page, os.WriteFile(page, j.lab.withCode(diagram), 0o666)
+			return page, os.WriteFile(page, j.Lab.WithCode(diagram), 0o666)
 		}
 	}
 	return page, nil
 }
 
 // drawEmpty writes a diagram that has only the test's verdict.
-func (o *outcome) drawEmpty(page string) error {
-	t := trace.Trace{Header: trace.Header{Lab: o.job.lab.name, Test: o.job.test}}
-	if !o.passed {
-		t.Events = []trace.Event{{ID: 1, Kind: trace.Violation, Node: trace.Nobody, Key: o.rule, Text: o.text}}
+func drawEmpty(o *run.Outcome, page string) error {
+	t := trace.Trace{Header: trace.Header{Lab: o.Job.Lab.Name, Test: o.Job.Test}}
+	if !o.Passed {
+		t.Events = []trace.Event{{ID: 1, Kind: trace.Violation, Node: trace.Nobody, Key: o.Rule, Text: o.Text}}
 	}
-	return draw(page, t, trace.HTMLOptions{})
+	return run.Draw(page, t, trace.HTMLOptions{})
 }

@@ -10,21 +10,21 @@ import (
 	"strconv"
 	"time"
 
+	"distlabs/labrpc/cmd/internal/build"
+	"distlabs/labrpc/cmd/internal/lab"
+	"distlabs/labrpc/cmd/internal/run"
 	"distlabs/labrpc/course"
-	"distlabs/labrpc/tool/why"
 )
 
-// buildOptions are the flags for compiling tests.
-type buildOptions struct {
+// buildFlags are the flags for compiling tests.
+type buildFlags struct {
 	race    *bool // nil if not given
 	overlay string
 	without string // the places of statements that are left out
 	pkg     string
-	debug   bool         // compile for a debugger
-	program *why.Program // compile the switches of this program; nil if it has none, or is read for without
 }
 
-func (o *buildOptions) define(fs *flag.FlagSet) {
+func (o *buildFlags) define(fs *flag.FlagSet) {
 	const race = "use the race detector in every run, or never with -race=false; " +
 		"either setting makes lab test skip other seeds and random schedules (default: only lab test uses the " +
 		"detector, after the tests pass)"
@@ -42,29 +42,11 @@ func defineOverlay(fs *flag.FlagSet, overlay *string) {
 	fs.StringVar(overlay, "overlay", "", "replace source files as described in `FILE` (see go help build)")
 }
 
-// raced returns the options for the race detector.
-func (o buildOptions) raced() buildOptions {
-	yes := true
-	o.race = &yes
-	return o
-}
-
-// runOptions are the flags for runs of tests.
-type runOptions struct {
-	seed         *uint64 // nil for the default
-	realtime     bool
-	pauses       bool // see the flag -sim.pauses of package simtest
-	jobs         int
-	limit        time.Duration // the real time after which a test is stopped
-	verbose      bool          // print the output of each test, with the lines of Env.Logf
-	passedBefore bool          // the tests have passed without the race detector
-}
-
-// define defines the flags of the commands that run tests with one seed.
-func (o *runOptions) define(fs *flag.FlagSet) {
-	o.defineSeed(fs, oneSeed)
-	o.definePauses(fs)
-	o.defineProcesses(fs)
+// defineRun defines the flags of the commands that run tests with one seed.
+func defineRun(fs *flag.FlagSet, o *run.Options) {
+	defineSeed(fs, o, oneSeed)
+	definePauses(fs, o)
+	defineProcesses(fs, o)
 }
 
 // The descriptions of the flag -seed.
@@ -73,37 +55,45 @@ const (
 	firstSeed = "start with `SEED` and count up (default: 1)"
 )
 
-func (o *runOptions) defineSeed(fs *flag.FlagSet, usage string) {
+func defineSeed(fs *flag.FlagSet, o *run.Options, usage string) {
 	fs.Func("seed", usage, func(s string) error {
 		seed, err := strconv.ParseUint(s, 10, 64)
 		if err != nil {
 			return errors.New("the seed must be a whole number from 0 to 18446744073709551615")
 		}
-		o.seed = &seed
+		o.Seed = &seed
 		return nil
 	})
 }
 
-func (o *runOptions) definePauses(fs *flag.FlagSet) {
-	fs.BoolVar(&o.pauses, "pauses", false, "pause goroutines between critical sections, if the lab supports it; "+
+func definePauses(fs *flag.FlagSet, o *run.Options) {
+	fs.BoolVar(&o.Pauses, "pauses", false, "pause goroutines between critical sections, if the lab supports it; "+
 		"this turns off the rules that depend on timing")
+}
+
+// firstSeedOf returns the seed from which a command counts up.
+func firstSeedOf(o run.Options) uint64 {
+	if o.Seed != nil {
+		return *o.Seed
+	}
+	return 1
 }
 
 // usualLimit is the real time after which a test is stopped.
 const usualLimit = 2 * time.Minute
 
 // defineProcesses defines the flags of the commands that start one process for each run.
-func (o *runOptions) defineProcesses(fs *flag.FlagSet) {
-	fs.BoolVar(&o.realtime, "realtime", false, "run in real time instead of virtual time")
-	fs.IntVar(&o.jobs, "jobs", runtime.NumCPU(), "run `N` tests in parallel")
-	fs.DurationVar(&o.limit, "limit", usualLimit, "stop a test after `DURATION` of real time")
+func defineProcesses(fs *flag.FlagSet, o *run.Options) {
+	fs.BoolVar(&o.Realtime, "realtime", false, "run in real time instead of virtual time")
+	fs.IntVar(&o.Jobs, "jobs", runtime.NumCPU(), "run `N` tests in parallel")
+	fs.DurationVar(&o.Limit, "limit", usualLimit, "stop a test after `DURATION` of real time")
 }
 
-// ignoreRunFlags accepts those flags of [runOptions.define] that the command has not defined. A student can then
+// ignoreRunFlags accepts those flags of [defineRun] that the command has not defined. A student can then
 // replace "replay" by another command in a printed command line.
 func ignoreRunFlags(fs *flag.FlagSet) {
 	all := newFlags("")
-	new(runOptions).define(all)
+	defineRun(all, new(run.Options))
 	all.VisitAll(func(f *flag.Flag) {
 		if fs.Lookup(f.Name) == nil {
 			placeholder, _ := flag.UnquoteUsage(f)
@@ -121,16 +111,20 @@ func (ignored) Set(string) error { return nil }
 
 func (i ignored) IsBoolFlag() bool { return i.isBool }
 
+// find returns the named lab, and the options for compiling its tests.
+func (o *buildFlags) find(s session, name string) (lab.Lab, build.Options, error) {
+	l, err := s.findTested(name, o.overlay)
+	l.Without = o.without
+	return l, build.Options{Race: o.race != nil && *o.race, Dir: s.workspace.Path(o.pkg)}, err
+}
+
 // compile finds a lab and compiles its tests.
-func (o *buildOptions) compile(ctx context.Context, s session, name string) (lab, *binary, error) {
-	l, err := findTested(s, name, o.overlay)
+func (o *buildFlags) compile(ctx context.Context, s session, name string) (*build.Suite, error) {
+	l, options, err := o.find(s, name)
 	if err != nil {
-		return lab{}, nil, err
+		return nil, err
 	}
-	o.overlay = l.overlay
-	l.without = o.without
-	bin, err := build(ctx, s, l, *o)
-	return l, bin, err
+	return s.builder.Suite(ctx, l, options)
 }
 
 // newFlags returns the flag set of a command. It prints nothing itself, so that an error
@@ -153,7 +147,7 @@ func parseFlags(fs *flag.FlagSet, args []string) error {
 
 func (s *session) defineCourse(fs *flag.FlagSet) {
 	usage := "use the course in `FOLDER` instead of the current one; " + course.Variable + " sets the default"
-	fs.StringVar(&s.course, "course", s.course, usage)
+	fs.StringVar(&s.workspace.Course, "course", s.workspace.Course, usage)
 }
 
 // defineParts adds -parts, which is the grader's spelling, to a command that has -part.

@@ -35,10 +35,10 @@ func printCommands(w io.Writer, self string) {
 func (s session) printHelp(c command, flags *flag.FlagSet) {
 	label := "Usage:"
 	for _, form := range c.forms {
-		s.printf("%6s lab %s %s\n", label, c.name, form)
+		s.term.Printf("%6s lab %s %s\n", label, c.name, form)
 		label = "or:"
 	}
-	s.printf("\n%s\n\nFlags:\n", c.about)
+	s.term.Printf("\n%s\n\nFlags:\n", c.about)
 	flags.VisitAll(func(f *flag.Flag) {
 		if _, ok := f.Value.(ignored); ok {
 			return
@@ -47,7 +47,7 @@ func (s session) printHelp(c command, flags *flag.FlagSet) {
 		if hasDefault(f) {
 			text += " (default: " + f.DefValue + ")"
 		}
-		s.printf("  %s\n      %s\n", strings.TrimSpace("-"+f.Name+" "+placeholder), text)
+		s.term.Printf("  %s\n      %s\n", strings.TrimSpace("-"+f.Name+" "+placeholder), text)
 	})
 }
 

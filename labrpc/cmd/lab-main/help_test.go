@@ -2,11 +2,15 @@ package main
 
 import (
 	"flag"
+	"io"
 	"regexp"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"distlabs/labrpc/cmd/internal/lab"
+	"distlabs/labrpc/cmd/internal/terminal"
 )
 
 // forEachCommand runs a subtest for each command.
@@ -21,7 +25,7 @@ func forEachCommand(t *testing.T, test func(*testing.T, command)) {
 // runWithoutCourse runs a command line in an empty folder.
 func runWithoutCourse(t *testing.T, args ...string) (status int, printed string) {
 	var out strings.Builder
-	status = run(t.Context(), session{dir: t.TempDir(), out: &out, err: &out}, args)
+	status = dispatch(t.Context(), sessionIn(t.TempDir(), &out), args)
 	return status, out.String()
 }
 
@@ -61,4 +65,9 @@ func TestUsageOfCommands(t *testing.T) {
 		require.Equal(t, statusBroken, status)
 		require.Contains(t, printed, "; usage: lab "+c.name+" ")
 	})
+}
+
+// sessionIn returns a session in a folder, which prints everything to out.
+func sessionIn(dir string, out io.Writer) session {
+	return session{workspace: lab.Workspace{Dir: dir}, term: &terminal.Terminal{Out: out, Err: out}}
 }

@@ -7,6 +7,9 @@ import (
 	"path/filepath"
 	"slices"
 
+	"distlabs/labrpc/cmd/internal/build"
+	"distlabs/labrpc/cmd/internal/lab"
+	"distlabs/labrpc/cmd/internal/terminal"
 	"distlabs/labrpc/course"
 	"distlabs/labrpc/internal/say"
 	"distlabs/labrpc/lint"
@@ -22,22 +25,23 @@ func lintLab(ctx context.Context, s session, args []string) error {
 	if err != nil {
 		return err
 	}
-	l, err := findTested(s, names[0], overlay)
+	l, err := s.findTested(names[0], overlay)
 	if err != nil {
 		return err
 	}
-	bad, err := lintPrint(s, l, l.overlay)
+	bad, err := lintPrint(s, l)
 	if err != nil {
 		return err
 	}
-	if err := l.compileAlone(ctx, l.overlay); err != nil {
+	if err := build.CheckAsGrader(ctx, l); err != nil {
 		return err
 	}
 	costs := ""
 	if bad.errors == 0 && bad.warnings > 0 {
-		costs = "; " + l.warningsCost(bad)
+		costs = "; " + warningsCost(l, bad)
 	}
-	s.printf("%s: %s and %s%s\n", l.short(), say.Count(bad.errors, "error"), say.Count(bad.warnings, "warning"), costs)
+	s.term.Printf("%s: %s and %s%s\n", l.Short(),
+		say.Count(bad.errors, "error"), say.Count(bad.warnings, "warning"), costs)
 	if bad.errors > 0 {
 		return errFailed
 	}
@@ -50,8 +54,8 @@ type lintCount struct {
 }
 
 // warningsCost describes what may happen if the student ignores the warnings.
-func (l lab) warningsCost(n lintCount) string {
-	if l.isProject() {
+func warningsCost(l lab.Lab, n lintCount) string {
+	if l.IsProject() {
 		return "such code can hide bugs or cause failures that are hard to reproduce"
 	}
 	return n.costs()
@@ -73,13 +77,13 @@ func (n lintCount) costs() string {
 
 // lintPrint lints the student's files in a lab and in the labs that it builds on, which are submitted together. It
 // prints the findings.
-func lintPrint(s session, l lab, overlay string) (n lintCount, err error) {
-	replaced, err := source.ReadOverlay(overlay, l.root)
+func lintPrint(s session, l lab.Lab) (n lintCount, err error) {
+	replaced, err := source.ReadOverlay(l.Overlay, l.Root)
 	if err != nil {
 		return n, err
 	}
-	for _, name := range course.Find(l.name).Folders() {
-		paths, err := source.StudentFiles(filepath.Join(l.root, name), replaced)
+	for _, name := range course.Find(l.Name).Folders() {
+		paths, err := source.StudentFiles(filepath.Join(l.Root, name), replaced)
 		if err != nil {
 			return n, fmt.Errorf("lint %s: %w", name, err)
 		}
@@ -89,7 +93,7 @@ func lintPrint(s session, l lab, overlay string) (n lintCount, err error) {
 			if err != nil {
 				return n, fmt.Errorf("lint %s: %w", name, err)
 			}
-			path = l.rel(path)
+			path = l.Rel(path)
 			forOneSystem := source.SystemOf(filepath.Base(path)) != "" // its name may exclude it by mistake
 			if source.Excluded(path, text) == "" || forOneSystem {
 				files[path] = text
@@ -102,7 +106,7 @@ func lintPrint(s session, l lab, overlay string) (n lintCount, err error) {
 				n.errors++
 			}
 			n.found = append(n.found, f)
-			s.printf("%s\n", s.safe(f.String()))
+			s.term.Printf("%s\n", terminal.Safe(f.String()))
 		}
 	}
 	return n, nil

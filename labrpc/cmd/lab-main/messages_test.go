@@ -3,11 +3,20 @@ package main
 import (
 	"context"
 	"os"
+	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
+	"distlabs/labrpc/cmd/internal/build"
+	"distlabs/labrpc/cmd/internal/failure"
+	"distlabs/labrpc/cmd/internal/lab"
+	"distlabs/labrpc/cmd/internal/run"
+	"distlabs/labrpc/cmd/internal/search"
+	"distlabs/labrpc/cmd/internal/terminal"
+	"distlabs/labrpc/lint"
 	"distlabs/labrpc/source"
 	"distlabs/labrpc/stack"
 	"distlabs/labrpc/tool/testrun"
@@ -33,21 +42,18 @@ func (memoryRunner) Test(context.Context, testrun.Tests) (testrun.Record, error)
 func TestMessageOfEachCommand(t *testing.T) {
 	message := stack.Explain("fatal error: runtime: out of memory")
 	require.Equal(t, stack.OutOfMemory, message.Rule)
-	l := fakeLab
-	l.out = t.TempDir()
-	died := func() *outcome {
+	l := lab.Lab{Name: "lab1-fake", Root: filepath.FromSlash("/course"), Out: t.TempDir()}
+	l.Dir = filepath.Join(l.Root, l.Name)
+	died := func() *run.Outcome {
 		seed := uint64(1)
-		j := job{lab: l, bin: &binary{dir: l.dir}, test: "TestA1A", dir: t.TempDir()}
-		j.seed = &seed
-		o := &outcome{job: j, Record: testrun.Record{Output: "=== RUN   TestA1A\n", Errors: memory, Exit: 2}}
-		o.decide()
-		return o
+		j := run.Job{Suite: &build.Suite{Lab: l, Binary: testrun.Binary{Dir: l.Dir}}, Test: "TestA1A", Dir: t.TempDir()}
+		j.Seed = &seed
+		return j.OutcomeOf(&testrun.Record{Output: "=== RUN   TestA1A\n", Errors: memory, Exit: 2})
 	}
-	end := func(s session, options screenOptions) { s.printEnd(s.lastScreen(options), func(session) {}) }
+	end := func(s session, all failure.List, o failure.Options) { s.term.PrintEnd(all.Screen(o), func() {}) }
 	for command, print := range map[string]func(session){
 		"test": func(s session) {
-			s.printFailed(died())
-			end(s, screenOptions{})
+			end(s, failure.List{Tests: []*run.Outcome{died()}}, failure.Options{})
 		},
 		"stress": func(s session) {
 			counts := newTally([]string{"TestA1A"})
@@ -55,12 +61,11 @@ func TestMessageOfEachCommand(t *testing.T) {
 			counts.print(s, l)
 		},
 		"replay": func(s session) {
-			s.printFailed(died())
-			end(s, screenOptions{roomy: true, isReplay: true})
+			end(s, failure.List{Tests: []*run.Outcome{died()}}, failure.Options{Roomy: true, IsReplay: true})
 		},
 		"explore": func(s session) {
-			s.failures.schedule = &finding{lab: l, test: "TestA1A", Response: testrun.Response{Crash: memory}}
-			end(s, screenOptions{})
+			f := &search.Finding{Lab: l, Test: "TestA1A", Response: testrun.Response{Crash: memory}}
+			end(s, failure.List{Schedule: f}, failure.Options{})
 		},
 		"why": func(s session) {
 			program, err := why.NewProgram(source.New(map[string][]byte{"fake.go": []byte(memorySource)}))
@@ -74,9 +79,33 @@ func TestMessageOfEachCommand(t *testing.T) {
 		},
 	} {
 		var out strings.Builder
-		print(session{out: &out, err: os.Stderr, failures: new(failures)})
+		print(session{term: &terminal.Terminal{Out: &out, Err: os.Stderr}})
 		require.Contains(t, out.String(), message.Text, command)
 		require.Contains(t, out.String(), message.Why, command)
 		require.Contains(t, out.String(), "fake.go:14", command)
 	}
+}
+
+// The failure in the page about tests is the real output that a script expects.
+func TestExampleInTheHandout(t *testing.T) {
+	script, err := os.ReadFile("testdata/scripts/variables.txtar")
+	require.NoError(t, err)
+	page, err := os.ReadFile("../../../handouts/testing.md")
+	require.NoError(t, err)
+	example := regexp.MustCompile("(?s)```\r?\n(── TEST .*?)```").FindSubmatch(page)
+	require.NotNil(t, example)
+	names := strings.NewReplacer("LAB", "lab0-count", "TEST", "TestAdds0A")
+	for line := range strings.Lines(names.Replace(string(example[1]))) {
+		require.Contains(t, string(script), strings.TrimSpace(line))
+	}
+}
+
+func TestWarningsThatCanCostPoints(t *testing.T) {
+	found := []lint.Finding{{Rule: "GlobalRandom", Warning: true, Harmless: true}, {Rule: "PackageState"}}
+	require.Equal(t, "this kind of warning won't cost you points", lintCount{found: found}.costs())
+	held := lint.Finding{Rule: lint.LockHeld, Warning: true}
+	found = append(found, held, lint.Finding{Rule: "BusyLoop", Warning: true}, held)
+	require.Equal(t, "LockHeldWhileWaiting and BusyLoop could make "+
+		"a hidden test fail, even if the public tests pass",
+		lintCount{found: found}.costs())
 }

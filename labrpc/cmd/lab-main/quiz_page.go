@@ -28,8 +28,8 @@ func (t *examiner) writePage(ctx context.Context, path string, questions <-chan 
 	write := func(more bool) error {
 		var b bytes.Buffer
 		err := quizPage.Execute(&b, map[string]any{
-			"Lab":       t.lab.name,
-			"Self":      t.lab.self,
+			"Lab":       t.lab.Name,
+			"Self":      t.lab.Self,
 			"Flags":     t.flags,
 			"Questions": all,
 			"More":      more,
@@ -57,13 +57,13 @@ func (t *examiner) writePage(ctx context.Context, path string, questions <-chan 
 			return err
 		}
 		if len(all) == 1 {
-			t.printf("Open this page in a browser:  %s\n", path)
+			t.term.Printf("Open this page in a browser:  %s\n", path)
 		}
-		t.printf("%d of %d questions\n", len(all), t.questions)
+		t.term.Printf("%d of %d questions\n", len(all), t.questions)
 	}
 	if len(all) == 0 {
 		if ctx.Err() == nil { // an interrupted search says nothing about the program
-			t.printf("%s", t.noMore())
+			t.term.Printf("%s", t.noMore())
 		}
 		return nil
 	}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"distlabs/labrpc/cmd/internal/lab"
 	"distlabs/labrpc/tool/browsertest"
 	"distlabs/labrpc/tool/quiz"
 )
@@ -16,7 +17,7 @@ func TestPageOfQuestions(t *testing.T) {
 	b := browsertest.Open(t)
 	path := filepath.Join(t.TempDir(), "quiz.html")
 	var out bytes.Buffer
-	term := &examiner{session: session{out: &out}, lab: lab{self: "lab", name: "lab4-raft"}, questions: 3}
+	term := &examiner{session: sessionIn("", &out), lab: lab.Lab{Self: "lab", Name: "lab4-raft"}, questions: 3}
 	questions := make(chan quiz.Question, 2)
 	questions <- question("raft.go:8:2", 0)
 	questions <- question("<b>raft.go:9:2", 1)
@@ -53,7 +54,7 @@ func TestPageOfQuestions(t *testing.T) {
 func TestPageWithoutQuestions(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "quiz.html")
 	var out bytes.Buffer
-	term := &examiner{session: session{out: &out}, lab: lab{self: "lab", name: "lab4-raft"}, questions: 3}
+	term := &examiner{session: sessionIn("", &out), lab: lab.Lab{Self: "lab", Name: "lab4-raft"}, questions: 3}
 	questions := make(chan quiz.Question)
 	close(questions)
 	require.NoError(t, term.writePage(t.Context(), path, questions))

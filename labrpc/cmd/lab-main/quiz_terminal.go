@@ -6,8 +6,8 @@ import (
 	"fmt"
 	"strings"
 	"time"
-	"unicode/utf8"
 
+	"distlabs/labrpc/cmd/internal/lab"
 	"distlabs/labrpc/tool/quiz"
 	"distlabs/labrpc/tool/why"
 )
@@ -15,7 +15,7 @@ import (
 // An examiner runs a quiz: it prints the questions and checks the answers.
 type examiner struct {
 	session
-	lab       lab
+	lab       lab.Lab
 	flags     string // the flags to add to each printed command
 	results   *why.Results
 	questions int // the number of questions
@@ -28,7 +28,7 @@ func (t *examiner) play(ctx context.Context, questions <-chan quiz.Question) {
 	lines := make(chan string)
 	go func() {
 		defer close(lines)
-		for in := bufio.NewScanner(t.in); in.Scan(); {
+		for in := bufio.NewScanner(t.term.In); in.Scan(); {
 			lines <- in.Text()
 		}
 	}()
@@ -40,7 +40,7 @@ func (t *examiner) play(ctx context.Context, questions <-chan quiz.Question) {
 		t.printQuestion(n, &q)
 		answer, ok := t.answer(ctx, &q, lines)
 		if !ok {
-			t.printf("\n")
+			t.term.Printf("\n")
 			break
 		}
 		t.asked++
@@ -52,7 +52,7 @@ func (t *examiner) play(ctx context.Context, questions <-chan quiz.Question) {
 		t.results.Save() // the end of the quiz reports an error
 		t.printReason(&q, answer)
 	}
-	t.printf("You got %d of %d right.\n", t.right, t.asked)
+	t.term.Printf("You got %d of %d right.\n", t.right, t.asked)
 }
 
 const (
@@ -64,44 +64,37 @@ const (
 // next returns the next question. ok is false if there is none. In a terminal, one line shows the progress.
 func (t *examiner) next(ctx context.Context, questions <-chan quiz.Question) (q quiz.Question, ok bool) {
 	began, pause := time.Now(), plainInterval
-	if t.terminal {
+	if t.term.IsLive {
 		pause = terminalInterval
 	}
 	for wait := 100 * time.Millisecond; ; wait = pause {
 		select {
 		case q, ok = <-questions:
-			t.clear()
+			t.term.ClearLine()
 			if !ok && ctx.Err() == nil {
-				t.printf("%s", t.noMore())
+				t.term.Printf("%s", t.noMore())
 			}
 			return q, ok
 		case <-ctx.Done():
-			t.clear()
+			t.term.ClearLine()
 			return q, false
 		case <-time.After(wait):
 		}
 		waited := time.Since(began)
 		if waited > longestWait {
-			t.clear()
-			t.printf("\nCouldn't find another question within %.0f seconds. "+
+			t.term.ClearLine()
+			t.term.Printf("\nCouldn't find another question within %.0f seconds. "+
 				"Run the quiz again to continue the search.\n",
 				longestWait.Seconds())
 			return q, false
 		}
 		text := fmt.Sprintf("Preparing a question: %.0fs, %d statements tried (Ctrl-C to quit)",
 			waited.Seconds(), t.results.Tried())
-		if t.terminal {
-			t.printf("\r%s\x1b[K", text)
+		if t.term.IsLive {
+			t.term.Printf("\r%s\x1b[K", text)
 		} else {
-			t.printf("%s\n", text)
+			t.term.Printf("%s\n", text)
 		}
-	}
-}
-
-// clear clears the line with the progress.
-func (t *examiner) clear() {
-	if t.terminal {
-		t.printf("\r\x1b[K")
 	}
 }
 
@@ -112,14 +105,14 @@ func (t *examiner) noMore() string {
 			"Run the quiz again for a different set.\n"
 	}
 	return fmt.Sprintf("\nCouldn't create any questions, because too few of your lines make a test fail when "+
-		"removed. To see what a line is for, run \"%s why %s FILE:LINE%s\".\n", t.lab.self, t.lab.name, t.flags)
+		"removed. To see what a line is for, run \"%s why %s FILE:LINE%s\".\n", t.lab.Self, t.lab.Name, t.flags)
 }
 
 // answer reads the number of an option. ok is false if the student ends the quiz.
 func (t *examiner) answer(ctx context.Context, q *quiz.Question, lines <-chan string) (option int, ok bool) {
 	last := letter(len(q.Options) - 1)
 	for {
-		t.printf("Your answer (a to %s, or q to quit): ", last)
+		t.term.Printf("Your answer (a to %s, or q to quit): ", last)
 		var line string
 		select {
 		case line, ok = <-lines:
@@ -135,76 +128,51 @@ func (t *examiner) answer(ctx context.Context, q *quiz.Question, lines <-chan st
 				return i, true
 			}
 		}
-		t.printf("Enter a letter from a to %s, or q to quit.\n", last)
+		t.term.Printf("Enter a letter from a to %s, or q to quit.\n", last)
 	}
 }
 
 func letter(option int) string { return string(rune('a' + option)) }
 
-// width is the length of the longest line that is printed, except code. A terminal may be narrower.
-const width = 110
-
 // printQuestion prints a question with its options.
 func (t *examiner) printQuestion(n int, q *quiz.Question) {
-	t.printf("\nQuestion %d of %d", n, t.questions)
+	t.term.Printf("\nQuestion %d of %d", n, t.questions)
 	if q.Subject != "" {
-		t.printf(" · %s", q.Subject)
+		t.term.Printf(" · %s", q.Subject)
 	}
-	t.printf("\n\n")
+	t.term.Printf("\n\n")
 	for _, fact := range q.Facts {
-		t.print("", fact)
+		t.term.PrintParagraph("", fact)
 	}
-	t.print("", q.Ask)
+	t.term.PrintParagraph("", q.Ask)
 	for i, option := range q.Options {
-		t.printf("\n")
+		t.term.Printf("\n")
 		for n, line := range option.Lines {
 			label := "   "
 			if n == 0 {
 				label = letter(i) + ") "
 			}
-			t.print(label, line)
+			t.term.PrintParagraph(label, line)
 		}
 	}
-	t.printf("\n")
+	t.term.Printf("\n")
 }
 
 // printReason prints whether an answer is right, and why.
 func (t *examiner) printReason(q *quiz.Question, answer int) {
 	if answer == q.Right {
-		t.printf("\nCorrect.\n")
+		t.term.Printf("\nCorrect.\n")
 	} else {
-		t.printf("\nNot quite. The correct answer is %s.\n", letter(q.Right))
+		t.term.Printf("\nNot quite. The correct answer is %s.\n", letter(q.Right))
 		for _, line := range q.Options[answer].Reason {
-			t.print("", line)
+			t.term.PrintParagraph("", line)
 		}
-		t.printf("\n")
+		t.term.Printf("\n")
 	}
 	for _, line := range q.Reason {
-		t.print("", line)
+		t.term.PrintParagraph("", line)
 	}
 	if q.More != "" {
-		t.printf("the shortest run:  %s why %s %s%s\n", t.lab.self, t.lab.name, q.More, t.flags)
+		t.term.Printf("the shortest run:  %s why %s %s%s\n", t.lab.Self, t.lab.Name, q.More, t.flags)
 	}
-}
-
-// print prints a paragraph after a label. Further lines are indented like the text of the first one.
-func (t *examiner) print(label, text string) {
-	most := width
-	if t.paper != nil {
-		most = min(most, t.paper.width)
-	}
-	indent := strings.Repeat(" ", len(label)+len(text)-len(strings.TrimLeft(text, " ")))
-	line := label
-	for i, word := range strings.Split(text, " ") {
-		if i > 0 && utf8.RuneCountInString(line)+1+utf8.RuneCountInString(word) > most {
-			t.printf("%s\n", line)
-			line = indent + word
-			continue
-		}
-		if i > 0 {
-			line += " "
-		}
-		line += word
-	}
-	t.printf("%s\n", line)
 }

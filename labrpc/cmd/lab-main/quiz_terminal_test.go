@@ -10,6 +10,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"distlabs/labrpc/cmd/internal/lab"
+	"distlabs/labrpc/cmd/internal/terminal"
 	"distlabs/labrpc/tool/quiz"
 	"distlabs/labrpc/tool/why"
 )
@@ -39,8 +41,8 @@ func play(t *testing.T, ctx context.Context, in io.Reader, all ...quiz.Question)
 	require.NoError(t, err)
 	var out bytes.Buffer
 	term := &examiner{
-		session:   session{in: in, out: &out},
-		lab:       lab{self: "lab", name: "lab4-raft"},
+		session:   session{term: &terminal.Terminal{In: in, Out: &out}},
+		lab:       lab.Lab{Self: "lab", Name: "lab4-raft"},
 		results:   results,
 		questions: 3,
 	}
@@ -88,14 +90,14 @@ func TestEnd(t *testing.T) {
 
 // The progress changes one line of a terminal. Elsewhere, it has few lines.
 func TestPreparing(t *testing.T) {
-	for terminal, want := range map[bool]string{
+	for isLive, want := range map[bool]string{
 		true:  "^(\r\x1b\\[K|\rPreparing a question: [^\n]*\x1b\\[K)+$",
 		false: "^(Preparing a question: .*\n)?$",
 	} {
 		results, err := why.OpenResults(t.TempDir(), "votes")
 		require.NoError(t, err)
 		var out bytes.Buffer
-		x := &examiner{session: session{out: &out, terminal: terminal}, results: results}
+		x := &examiner{session: session{term: &terminal.Terminal{Out: &out, IsLive: isLive}}, results: results}
 		questions := make(chan quiz.Question)
 		go func() {
 			time.Sleep(300 * time.Millisecond)

@@ -2,14 +2,15 @@ package main
 
 import (
 	"context"
-	"io"
 	"strings"
 	"sync/atomic"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
-	"distlabs/labrpc/result"
+	"distlabs/labrpc/cmd/internal/build"
+	"distlabs/labrpc/cmd/internal/run"
+	"distlabs/labrpc/cmd/internal/terminal"
 )
 
 func TestReplayStopsAfterTwoSlowFailures(t *testing.T) {
@@ -30,12 +31,12 @@ func TestReplayStopsAfterTwoSlowFailures(t *testing.T) {
 		{"..SS.", 16, false, 18, 2},
 	} {
 		var started atomic.Int32
-		run := func(_ context.Context, number int) (*outcome, error) {
+		runOne := func(_ context.Context, number int) (*run.Outcome, error) {
 			started.Add(1)
 			kind := c.runs[min(number, len(c.runs))-1]
-			o := failed("TestA", result.Failure{Cause: result.Violation, Rule: "Order"}, "Order violated")
-			o.job.dir = t.TempDir()
-			o.passed = kind == '.'
+			o := &run.Outcome{Job: run.Job{Suite: new(build.Suite), Test: "TestA", Dir: t.TempDir()}}
+			o.Rule = "Order"
+			o.Passed = kind == '.'
 			if kind != 'f' {
 				o.Took = slowFailure
 			}
@@ -43,13 +44,13 @@ func TestReplayStopsAfterTwoSlowFailures(t *testing.T) {
 		}
 		all := &comparison{failures: make(map[string]int)}
 		plan := replayPlan{times: 20, jobs: c.jobs, isExact: c.isExact}
-		require.NoError(t, all.collect(t.Context(), plan, session{out: io.Discard}.bar(plan.times), run))
+		require.NoError(t, all.collect(t.Context(), plan, new(terminal.Terminal).Bar(plan.times), runOne))
 		require.EqualValues(t, c.want, started.Load(), c)
 		require.Equal(t, c.want, all.runs, c)
 		require.Equal(t, c.failed, all.failedRuns, c)
 
 		var out strings.Builder
-		err := all.print(session{out: &out, failures: new(failures)}, nil)
+		err := all.print(sessionIn("", &out), nil)
 		require.Equal(t, c.failed > 0, err != nil, c)
 		require.Equal(t, c.want < plan.times, strings.Contains(out.String(), "-times 20"), c)
 	}

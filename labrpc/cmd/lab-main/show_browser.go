@@ -6,7 +6,7 @@ import (
 	"os/exec"
 	"runtime"
 
-	"distlabs/labrpc/course"
+	"distlabs/labrpc/cmd/internal/build"
 	"distlabs/labrpc/internal/browser"
 )
 
@@ -18,7 +18,7 @@ func (s session) openPage(ctx context.Context, path string) (err error) {
 			return nil
 		}
 	}
-	if !s.interactive {
+	if !s.term.IsInteractive {
 		return err
 	}
 	return s.servePage(ctx, path)
@@ -40,19 +40,11 @@ func startBrowser(ctx context.Context, path string) error {
 
 // servePage serves a file with the debugger's server.
 func (s session) servePage(ctx context.Context, path string) error {
-	root, err := findCourse(s)
+	l, err := s.workspace.AnyLab() // all labs share the program
 	if err != nil {
 		return err
 	}
-	labs, err := course.Labs(root)
-	if err != nil {
-		return err
-	}
-	l, err := findLab(s, labs[0]) // all labs share the program, and a course has at least one
-	if err != nil {
-		return err
-	}
-	program, err := l.program(ctx, "lab-debug")
+	program, err := build.Program(ctx, l, "lab-debug")
 	if err != nil {
 		return err
 	}

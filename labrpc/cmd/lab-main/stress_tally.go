@@ -7,6 +7,10 @@ import (
 	"strconv"
 	"sync"
 
+	"distlabs/labrpc/cmd/internal/failure"
+	"distlabs/labrpc/cmd/internal/lab"
+	"distlabs/labrpc/cmd/internal/run"
+	"distlabs/labrpc/cmd/internal/terminal"
 	"distlabs/labrpc/internal/say"
 )
 
@@ -22,7 +26,7 @@ type tally struct {
 
 	mu     sync.Mutex // protects the fields below
 	byTest map[string]*testTally
-	notes  notes
+	notes  run.Notes
 }
 
 // A testTally counts the results of one test.
@@ -38,7 +42,7 @@ type testTally struct {
 type ruleTally struct {
 	rule  string
 	times int
-	first *outcome // the one with the smallest seed
+	first *run.Outcome // the one with the smallest seed
 }
 
 func newTally(tests []string) *tally {
@@ -50,10 +54,10 @@ func newTally(tests []string) *tally {
 }
 
 // group lets the tally recognise parts that are not written yet.
-func (t *tally) group(l lab) {
+func (t *tally) group(l lab.Lab) {
 	t.parts = make(map[string][]string)
 	for _, name := range t.tests {
-		t.parts[l.partOf(name)] = append(t.parts[l.partOf(name)], name)
+		t.parts[l.PartOf(name)] = append(t.parts[l.PartOf(name)], name)
 	}
 }
 
@@ -89,54 +93,55 @@ func (t *tally) unwritten(test string) string {
 }
 
 // add counts a run, and keeps or removes its files.
-func (t *tally) add(o *outcome) {
+func (t *tally) add(o *run.Outcome) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	c := t.byTest[o.job.test]
+	c := t.byTest[o.Job.Test]
 	c.ran++
-	t.notes.addOutcome(o)
-	if o.skipped {
+	t.notes.AddOutcome(o)
+	if o.Skipped {
 		c.selfSkipped++
 	}
-	if o.passed {
-		os.RemoveAll(o.job.dir) // an error only wastes space
+	if o.Passed {
+		os.RemoveAll(o.Job.Dir) // an error only wastes space
 		return
 	}
 	c.failed++
-	if o.stuck() {
+	if o.Stuck() {
 		c.stuck++
 	}
 	var r *ruleTally
 	for _, have := range c.rules {
-		if have.rule == o.rule {
+		if have.rule == o.Rule {
 			r = have
 		}
 	}
 	if r == nil {
-		r = &ruleTally{rule: o.rule, first: o}
+		r = &ruleTally{rule: o.Rule, first: o}
 		c.rules = append(c.rules, r)
 	}
 	r.times++
-	if *o.job.seed < *r.first.job.seed {
+	if *o.Job.Seed < *r.first.Job.Seed {
 		r.first = o
 	} else if r.times > maxKeptRuns {
-		os.RemoveAll(o.job.dir)
+		os.RemoveAll(o.Job.Dir)
 	}
 }
 
 // print prints the results and one failure, and reports whether any run failed. Parts that are not written count only
 // if there are no others.
-func (t *tally) print(s session, l lab) (failed bool) {
+func (t *tally) print(s session, l lab.Lab) (failed bool) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	all := 0         // failed runs
-	written := false // whether any part has been written
-	printed := ""    // the last unwritten part
+	all := 0                // failed runs
+	written := false        // whether any part has been written
+	printed := ""           // the last unwritten part
+	var firsts failure.List // of each test and rule
 	for _, name := range t.tests {
 		c := t.byTest[name]
 		if part := t.unwritten(name); part != "" {
 			if part != printed {
-				s.printf("%s: none of the tests passed, so they were not repeated; use -part %s to see the failures\n",
+				s.term.Printf("%s: none of the tests passed, so they were not repeated; use -part %s to see the failures\n",
 					part, part)
 			}
 			printed = part
@@ -145,36 +150,36 @@ func (t *tally) print(s session, l lab) (failed bool) {
 		all += c.failed
 		written = true
 		if c.ran == 0 {
-			s.printf("%s: not run\n", name)
+			s.term.Printf("%s: not run\n", name)
 			continue
 		}
 		if c.selfSkipped == c.ran {
-			s.printf("%s: skipped\n", name)
+			s.term.Printf("%s: skipped\n", name)
 			continue
 		}
-		colour := "32"
+		colour := terminal.Green
 		if c.failed > 0 {
-			colour = "31"
+			colour = terminal.Red
 		}
-		s.printf("%s: %s of %d runs failed\n", name, s.colour(colour, strconv.Itoa(c.failed)), c.ran)
+		s.term.Printf("%s: %s of %d runs failed\n", name, s.term.Paint(colour, strconv.Itoa(c.failed)), c.ran)
 		for _, r := range c.rules {
-			s.printf("    %s in %s, first with -seed %d\n", r.rule, say.Count(r.times, "run"), *r.first.job.seed)
-			s.failures.tests = append(s.failures.tests, r.first)
+			s.term.Printf("    %s in %s, first with -seed %d\n", r.rule, say.Count(r.times, "run"), *r.first.Job.Seed)
+			firsts.Tests = append(firsts.Tests, r.first)
 		}
 		if c.skipped > 0 {
-			s.printf("    %s skipped, because %d runs hung\n", say.Count(c.skipped, "run"), c.stuck)
+			s.term.Printf("    %s skipped, because %d runs hung\n", say.Count(c.skipped, "run"), c.stuck)
 		}
 	}
 	if all > 0 {
-		dir := l.shown(filepath.Join(l.out, "stress", l.name))
-		s.printEnd(s.lastScreen(screenOptions{}), func(s session) {
-			s.printf("%s: %s failed; the files are in %s\n", l.short(), say.Count(all, "run"), dir)
+		dir := l.Shown(filepath.Join(l.Out, "stress", l.Name))
+		s.term.PrintEnd(firsts.Screen(failure.Options{}), func() {
+			s.term.Printf("%s: %s failed; the files are in %s\n", l.Short(), say.Count(all, "run"), dir)
 		})
 		return true
 	}
 	if !written {
 		return true
 	}
-	s.printf("%s: no runs failed\n", l.short())
+	s.term.Printf("%s: no runs failed\n", l.Short())
 	return false
 }

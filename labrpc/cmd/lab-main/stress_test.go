@@ -21,7 +21,7 @@ func TestInterruptedStressSaysWhatIsKnown(t *testing.T) {
 	defer cancel()
 	out := &cancelling{cancel: cancel}
 	args := strings.Fields("stress lab1 -part 1D -runs 400 -jobs 1")
-	require.Equal(t, statusFailed, run(ctx, session{dir: root, out: out, err: out}, args))
+	require.Equal(t, statusFailed, dispatch(ctx, sessionIn(root, out), args))
 	require.Contains(t, out.String(), "interrupted")
 	require.Regexp(t, `TestSometimes1D: \d+ of \d\d+ runs failed\n    TotalOrder in `, out.String())
 }

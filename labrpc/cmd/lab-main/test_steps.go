@@ -7,8 +7,13 @@ import (
 	"path/filepath"
 	"runtime"
 	"slices"
+	"strings"
 	"time"
 
+	"distlabs/labrpc/cmd/internal/build"
+	"distlabs/labrpc/cmd/internal/handout"
+	"distlabs/labrpc/cmd/internal/run"
+	"distlabs/labrpc/cmd/internal/search"
 	"distlabs/labrpc/course"
 	"distlabs/labrpc/internal/say"
 )
@@ -37,13 +42,13 @@ func (t *testCommand) thorough() bool { return !t.singleRun && t.choseNoRuns() }
 
 // choseNoRuns reports whether the student has selected no test by its name, no seed, and no runs in real time.
 func (t *testCommand) choseNoRuns() bool {
-	return t.choice.run == "" && t.runs.seed == nil && !t.runs.realtime
+	return t.choice.run == "" && t.runs.Seed == nil && !t.runs.Realtime
 }
 
 // runTests runs the first round. After its verdicts, it fails if the grader would refuse the files.
 func (t *testCommand) runTests(ctx context.Context) error {
-	order := t.lab.stepOrder()
-	r, err := t.runOnce(ctx, slices.SortedStableFunc(slices.Values(t.first), order.compare))
+	order := handout.OrderOf(t.lab)
+	r, err := t.runOnce(ctx, slices.SortedStableFunc(slices.Values(t.first), order.Compare))
 	if refused := t.check(ctx); refused != nil && ctx.Err() == nil {
 		return refused
 	}
@@ -51,7 +56,7 @@ func (t *testCommand) runTests(ctx context.Context) error {
 		return err
 	}
 	if ctx.Err() != nil { // the check may be incomplete
-		return errInterrupted
+		return build.ErrInterrupted
 	}
 	t.summary.first = &r
 	if r.passed+r.skipped < len(t.first) || t.findings.errors > 0 {
@@ -62,8 +67,8 @@ func (t *testCommand) runTests(ctx context.Context) error {
 
 // runFurther runs the further tests that the handout doesn't name.
 func (t *testCommand) runFurther(ctx context.Context) error {
-	file := t.lab.shown(filepath.Join(t.lab.dir, course.FurtherTests))
-	t.printf("Running the further tests in %s …\n", file)
+	file := t.lab.Shown(filepath.Join(t.lab.Dir, course.FurtherTests))
+	t.term.Printf("Running the further tests in %s …\n", file)
 	r, err := t.runOnce(ctx, t.further)
 	if err != nil {
 		return err
@@ -78,13 +83,13 @@ func (t *testCommand) runFurther(ctx context.Context) error {
 
 // runOnce runs tests for the first time, and prints the result of each.
 func (t *testCommand) runOnce(ctx context.Context, tests []string) (round, error) {
-	return t.runAll(ctx, t.lab, t.bin, tests, t.runs, func(o *outcome) {
+	return t.runAll(ctx, t.suite, tests, t.runs, func(o *run.Outcome) {
 		t.ran = append(t.ran, o)
-		t.notes.addOutcome(o)
-		t.printResult(o, t.runs.verbose)
+		t.notes.AddOutcome(o)
+		o.Print(t.term, t.runs.Verbose)
 		// Start the check now, before the student reacts to the verdict and edits the files. It must not slow down
 		// tests that run in real time.
-		if len(t.ran) == 1 && !t.runs.realtime {
+		if len(t.ran) == 1 && !t.runs.Realtime {
 			go t.checkFiles()
 		}
 	})
@@ -93,13 +98,14 @@ func (t *testCommand) runOnce(ctx context.Context, tests []string) (round, error
 // findRaces runs the tests, which have passed, again with the race detector, and prints only those that fail. As in
 // grading, only data races count, because no seed repeats these runs.
 func (t *testCommand) findRaces(ctx context.Context) error {
-	o := t.build.raced()
-	t.printf("Rerunning the tests with the race detector …\n")
-	if err := t.prepare(ctx, t.lab, o); err != nil {
+	o := t.build
+	o.Race = true
+	t.term.Printf("Rerunning the tests with the race detector …\n")
+	if err := t.builder.Prepare(ctx, t.lab, o); err != nil {
 		return err
 	}
-	bin, err := build(ctx, t.session, t.lab, o)
-	if errors.Is(err, errNoDetector) {
+	suite, err := t.builder.Suite(ctx, t.lab, o)
+	if errors.Is(err, build.ErrNoDetector) {
 		t.skipRaces(err)
 		return nil
 	}
@@ -107,26 +113,26 @@ func (t *testCommand) findRaces(ctx context.Context) error {
 		return err
 	}
 	tests := slices.Concat(t.first, t.further)
-	bar := t.bar(len(tests))
+	bar := t.term.Bar(len(tests))
 	var slow, failed int
-	var raced []*outcome
+	var raced []*run.Outcome
 	runs := t.runs
-	runs.passedBefore = true
-	_, err = t.runAll(ctx, t.lab, bin, tests, runs, func(res *outcome) {
-		if !res.passed {
-			bar.end()
-			t.printResult(res, false)
+	runs.PassedBefore = true
+	_, err = t.runAll(ctx, suite, tests, runs, func(res *run.Outcome) {
+		if !res.Passed {
+			bar.End()
+			res.Print(t.term, false)
 		}
 		switch {
-		case res.late:
+		case res.Late:
 			slow++
-		case res.race:
+		case res.HasRace:
 			raced = append(raced, res)
-		case !res.passed:
+		case !res.Passed:
 			failed++
 		}
-		if bar.step(!res.passed && !res.excused); bar.done == len(tests) {
-			bar.end()
+		if bar.Step(!res.Passed && !res.Excused); bar.Done == len(tests) {
+			bar.End()
 		}
 	})
 	switch {
@@ -148,10 +154,10 @@ func (t *testCommand) findRaces(ctx context.Context) error {
 }
 
 // summariseRaces adds to the summary how many tests reported a data race, and what that costs.
-func (t *testCommand) summariseRaces(raced []*outcome) {
+func (t *testCommand) summariseRaces(raced []*run.Outcome) {
 	t.summary.passedRuns = "without the race detector"
 	t.summary.add("data races: reported in %s", say.Count(len(raced), "test"))
-	if costs := t.lab.costOfRaces(raced); costs != "" && !t.lab.isProject() {
+	if costs := run.CostOfRaces(t.lab, raced); costs != "" && !t.lab.IsProject() {
 		t.summary.add("%s", costs)
 	}
 }
@@ -159,8 +165,8 @@ func (t *testCommand) summariseRaces(raced []*outcome) {
 // skipRaces adds to the summary why the race detector was not used.
 func (t *testCommand) skipRaces(reason error) {
 	t.summary.add("data races: not checked, because %v", reason)
-	if !t.lab.isProject() {
-		t.summary.add("%s", t.lab.graderChecks())
+	if !t.lab.IsProject() {
+		t.summary.add("%s", strings.TrimSpace("The grader will still check for races. "+handout.RaceCosts(t.lab)))
 	}
 }
 
@@ -170,17 +176,17 @@ const searchTime = 3 * time.Second
 // searched returns the tests whose nodes the search uses. It omits further tests, even those of the first round,
 // because a correct program isn't known to pass every schedule with their nodes.
 func (t *testCommand) searched() []string {
-	parts := course.Find(t.lab.name).Searched
-	tests, _ := t.lab.splitFurther(t.tests)
+	parts := course.Find(t.lab.Name).Searched
+	tests, _ := t.lab.SplitFurther(t.tests)
 	return slices.DeleteFunc(tests, func(test string) bool {
-		return parts != nil && !slices.Contains(parts, t.lab.partOf(test))
+		return parts != nil && !slices.Contains(parts, t.lab.PartOf(test))
 	})
 }
 
 // timeFor returns the time for a step. It is shorter in a lab most of whose parts have no schedules, because
 // their programs have few different runs.
 func (t *testCommand) timeFor(usual time.Duration) time.Duration {
-	if course.Find(t.lab.name).Searched != nil {
+	if course.Find(t.lab.Name).Searched != nil {
 		return usual / 4
 	}
 	return usual
@@ -199,18 +205,20 @@ func (t *testCommand) search(ctx context.Context) error {
 	if len(tests) == 0 {
 		return nil
 	}
-	tried, err := t.session.search(ctx, t.lab, t.bin, tests, nil, t.timeForSearch(runtime.GOMAXPROCS(0)))
+	p := search.Plan{Terminal: t.term, Suite: t.suite, Tests: tests, Seed: 1, Limit: t.timeForSearch(runtime.GOMAXPROCS(0))}
+	found, err := p.Schedules(ctx)
+	t.failures.AddFound(found)
 	switch {
-	case errors.Is(err, errFailed):
+	case err == nil && found.Failed():
 		t.summary.passedRuns = "without random schedules"
 		t.summary.add("search: a schedule failed")
-		return err
-	case errors.Is(err, errScripts):
+		return errFailed
+	case errors.Is(err, search.ErrScripts):
 		t.summary.add("search: skipped, because these tests don't support random schedules")
 	case err != nil: // the tested program is not at fault
 		t.summary.add("search: ended early: %v", err)
 	default:
-		t.summary.add("search: %s", tried)
+		t.summary.add("search: %s", found.Tried)
 		t.summary.searched = true
 	}
 	return nil

@@ -7,23 +7,25 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"distlabs/labrpc/cmd/internal/build"
+	"distlabs/labrpc/cmd/internal/lab"
 	"distlabs/labrpc/result"
 	"distlabs/labrpc/tool/testrun"
 )
 
 func TestSearchOmitsFurtherCheckpoints(t *testing.T) {
 	tests := []string{"TestVotes6A", "TestFurtherFirstStep6A"}
-	c := testCommand{lab: lab{name: "lab6-vote"}, tests: tests, first: tests}
+	c := testCommand{lab: lab.Lab{Name: "lab6-vote"}, tests: tests, first: tests}
 	require.Equal(t, []string{"TestVotes6A"}, c.searched())
 }
 
 func TestPassingSuggestsThePartsSoFar(t *testing.T) {
 	var out strings.Builder
 	c := testCommand{
-		session: session{out: &out},
-		lab:     lab{root: t.TempDir(), name: "lab6-vote"},
+		session: sessionIn("", &out),
+		lab:     lab.Lab{Root: t.TempDir(), Name: "lab6-vote"},
 		choice:  choice{part: "6D"},
-		bin:     &binary{tests: []string{"TestFirst6A", "TestBonus6C", "TestChosen6D", "TestLater6E"}},
+		suite:   &build.Suite{Tests: []string{"TestFirst6A", "TestBonus6C", "TestChosen6D", "TestLater6E"}},
 		bonus:   []string{"6C"},
 	}
 	c.printNext()
@@ -33,7 +35,7 @@ func TestPassingSuggestsThePartsSoFar(t *testing.T) {
 
 func TestPassingSaysIfSeedsWereLeftOut(t *testing.T) {
 	var out strings.Builder
-	c := testCommand{session: session{out: &out}, lab: lab{root: t.TempDir(), name: "lab6-vote"}}
+	c := testCommand{session: sessionIn("", &out), lab: lab.Lab{Root: t.TempDir(), Name: "lab6-vote"}}
 	results := []result.Result{{Seed: 1, Passed: true}, {Seed: 2, Passed: true}}
 	c.summary.cutShort = []series{{test: "TestFurtherGenerated6A", seeds: 2, record: &testrun.Record{Results: results}}}
 	c.printNext()
@@ -41,7 +43,7 @@ func TestPassingSaysIfSeedsWereLeftOut(t *testing.T) {
 }
 
 func TestSearchGivesSomeTimeToGeneratedTests(t *testing.T) {
-	c := testCommand{lab: lab{name: "lab4-raft"}}
+	c := testCommand{lab: lab.Lab{Name: "lab4-raft"}}
 	require.Equal(t, searchTime, c.timeForSearch(2))
 	c.generated = 2 * time.Second
 	require.Equal(t, searchTime-250*time.Millisecond, c.timeForSearch(8))

@@ -13,9 +13,9 @@ import (
 
 // whyLab shows what goes wrong without a line of the program.
 func whyLab(ctx context.Context, s session, args []string) error {
-	var o buildOptions
+	var overlay string
 	fs := newFlags("why")
-	defineOverlay(fs, &o.overlay)
+	defineOverlay(fs, &overlay)
 	limit := fs.Duration("time", 0, "search for at most `DURATION` in total (default: about 4s per line)")
 	part := fs.String("part", "", "write a web page explaining every line that the tests for `PART` execute")
 	names, err := parse(&s, fs, args, 1, 2, "lab why LAB FILE:LINE")
@@ -23,13 +23,13 @@ func whyLab(ctx context.Context, s session, args []string) error {
 		return err
 	}
 	if (len(names) == 1) == (*part == "") {
-		l, err := findLab(s, names[0])
+		l, err := s.workspace.Find(names[0])
 		if err != nil {
 			return err
 		}
-		number, _, _ := strings.Cut(strings.TrimPrefix(l.name, "lab"), "-")
+		number, _, _ := strings.Cut(strings.TrimPrefix(l.Name, "lab"), "-")
 		return fmt.Errorf("specify a line or a part, as in \"lab why %s FILE.go:57\" or \"lab why %[1]s -part %sA\"",
-			l.name, number)
+			l.Name, number)
 	}
 	var at codePlace
 	if *part == "" {
@@ -37,14 +37,14 @@ func whyLab(ctx context.Context, s session, args []string) error {
 			return err
 		}
 	}
-	c, err := s.compileSwitched(ctx, names[0], o)
+	c, err := s.compileSwitched(ctx, names[0], overlay)
 	if err != nil {
 		return err
 	}
 	defer c.remove()
 	x := &explainer{switched: c, limit: limit.Round(time.Millisecond)}
 	if err = x.explain(ctx, at, strings.ToUpper(*part)); err != nil && ctx.Err() != nil {
-		fmt.Fprintln(s.err, "interrupted")
+		fmt.Fprintln(s.term.Err, "interrupted")
 		return errFailed
 	}
 	return err
@@ -75,7 +75,7 @@ func (c *explainer) explain(ctx context.Context, at codePlace, part string) (err
 	}
 	c.began = time.Now()
 	if c.limit > 0 {
-		fmt.Fprintf(c.err, "The search will take at most %v.\n", c.limit)
+		fmt.Fprintf(c.term.Err, "The search will take at most %v.\n", c.limit)
 	}
 	if part != "" {
 		return c.page(ctx, part)
@@ -91,14 +91,14 @@ func (c *explainer) check(ctx context.Context) (err error) {
 
 // failed prints the failure of a part.
 func (c *explainer) failed(p *why.Checked) error {
-	printed := c.record()
-	c.printf("Your code fails a test in part %s. "+
+	printed := c.term.Record()
+	c.term.Printf("Your code fails a test in part %s. "+
 		"Fix that first, because lab why only works on code that passes.\n\n%s\n", p.Name, p.Failed)
 	for line := range strings.Lines(p.Failure.Explain()) {
-		c.printf("    %s", line)
+		c.term.Printf("    %s", line)
 	}
-	command := fmt.Sprintf("%s test %s -part %s%s", c.lab.self, c.lab.name, p.Name, c.flags)
-	c.printf("\n\nTo see all failures:  %s\n", command)
-	c.printRecap(printed.String(), screen.Screen{Sentence: p.Failure.Headline(), Command: command})
+	command := fmt.Sprintf("%s test %s -part %s%s", c.lab.Self, c.lab.Name, p.Name, c.flags)
+	c.term.Printf("\n\nTo see all failures:  %s\n", command)
+	c.term.PrintRecap(printed.String(), screen.Screen{Sentence: p.Failure.Headline(), Command: command})
 	return errFailed
 }

@@ -13,6 +13,8 @@ import (
 	"strings"
 	"time"
 
+	"distlabs/labrpc/cmd/internal/search"
+	"distlabs/labrpc/cmd/internal/terminal"
 	"distlabs/labrpc/explore"
 	"distlabs/labrpc/files"
 	"distlabs/labrpc/internal/screen"
@@ -39,7 +41,7 @@ func (c *explainer) line(ctx context.Context, at codePlace) error {
 		line = c.code.Described(file, line)
 	}
 	if reason := c.code.Declared(file, line, column); reason != "" {
-		c.printf("%s:%d  %s\n\n%s\n", file, line, c.code.Line(file, line), reason)
+		c.term.Printf("%s:%d  %s\n\n%s\n", file, line, c.code.Line(file, line), reason)
 		sides := c.code.Conditions(file, line)
 		if len(sides) == 0 {
 			return nil
@@ -52,7 +54,7 @@ func (c *explainer) line(ctx context.Context, at codePlace) error {
 		}
 		answers, err := c.answers(ctx, sides, why.LineTime, func(int) error { return nil })
 		if err == nil {
-			printed := c.record()
+			printed := c.term.Record()
 			c.printParts(answers, true)
 			c.recapFirstFailure(printed.String(), answers)
 		}
@@ -78,7 +80,7 @@ func (c *explainer) line(ctx context.Context, at codePlace) error {
 	if strings.HasPrefix(c.code.Line(st.File, st.Line), "case ") {
 		text = strings.Replace(text, "  if ", "  case ", 1)
 	}
-	c.printf("%s\n\n", text)
+	c.term.Printf("%s\n\n", text)
 	sides := c.code.Further(st)
 	parts := 1 + len(sides)
 	if c.limit > 0 {
@@ -91,7 +93,7 @@ func (c *explainer) line(ctx context.Context, at codePlace) error {
 	if a.Kind == why.Unreached || a.Kind == why.Stated {
 		sides = nil
 	}
-	printed := c.record()
+	printed := c.term.Record()
 	first := a.Kind == why.Safety || len(sides) == 0
 	if first {
 		c.printAnswer(&a)
@@ -118,7 +120,8 @@ func (c *explainer) recapFirstFailure(printed string, answers []why.Answer) {
 	for _, a := range answers {
 		if a.Failure != nil && (a.Statement.Number >= 0 || a.Explains()) {
 			_, command := c.runCommand(&a)
-			c.printRecap(printed, screen.Screen{Before: []string{a.Heading()}, Sentence: a.Failure.Headline(), Command: command})
+			recap := screen.Screen{Before: []string{a.Heading()}, Sentence: a.Failure.Headline(), Command: command}
+			c.term.PrintRecap(printed, recap)
 			return
 		}
 	}
@@ -127,7 +130,7 @@ func (c *explainer) recapFirstFailure(printed string, answers []why.Answer) {
 // printAnswer prints an answer with its run, the rule and the commands.
 func (c *explainer) printAnswer(a *why.Answer) {
 	for _, text := range slices.Concat([]string{a.Heading()}, a.Lines(), c.commands(a)) {
-		c.printf("%s\n", text)
+		c.term.Printf("%s\n", text)
 	}
 }
 
@@ -140,7 +143,7 @@ func (c *explainer) printParts(answers []why.Answer, continues bool) {
 		if a.Statement.Number < 0 && !a.Explains() { // no student would expect a failure here
 			continue
 		}
-		c.printf("\n%s\n", a.Heading())
+		c.term.Printf("\n%s\n", a.Heading())
 		unfinished = unfinished || a.Unfinished()
 		var lines []string
 		switch {
@@ -152,12 +155,12 @@ func (c *explainer) printParts(answers []why.Answer, continues bool) {
 			lines = append(explore.Lines(a.Story), a.Conclusion()[0])
 		}
 		for _, text := range append(lines, c.commands(&a)...) {
-			c.printf("    %s\n", text)
+			c.term.Printf("    %s\n", text)
 		}
 	}
 	if unfinished && continues {
 		st := answers[0].Statement
-		c.printf("\n%s\n", c.searchLonger("continue:     ", fmt.Sprintf("%s:%d", st.File, st.Line)))
+		c.term.Printf("\n%s\n", c.searchLonger("continue:     ", fmt.Sprintf("%s:%d", st.File, st.Line)))
 	}
 }
 
@@ -189,7 +192,7 @@ func (c *explainer) save(a *why.Answer) error {
 	}
 	if a.Short() {
 		schedule := simtest.Schedule{Test: a.Test, Seed: a.Seed, Steps: a.Steps}
-		if err := schedule.Write(filepath.Join(c.folder(a), scheduleFile)); err != nil {
+		if err := schedule.Write(filepath.Join(c.folder(a), search.ScheduleFile)); err != nil {
 			return err
 		}
 	}
@@ -213,8 +216,8 @@ func (c *explainer) runCommand(a *why.Answer) (label, command string) {
 		race = " -race"
 	}
 	if a.Short() {
-		schedule := quotePath(c.rel(filepath.Join(c.folder(a), scheduleFile)))
-		return "step by step:", fmt.Sprintf("%s debug %s %s%s", c.lab.self, c.lab.name, schedule, flags)
+		schedule := terminal.QuotePath(c.rel(filepath.Join(c.folder(a), search.ScheduleFile)))
+		return "step by step:", fmt.Sprintf("%s debug %s %s%s", c.lab.Self, c.lab.Name, schedule, flags)
 	}
 	if a.Failure == nil {
 		return "", ""
@@ -223,7 +226,7 @@ func (c *explainer) runCommand(a *why.Answer) (label, command string) {
 	if a.Seed != 0 {
 		seed = fmt.Sprintf(" -seed %d", a.Seed)
 	}
-	return "reproduce:   ", fmt.Sprintf("%s replay %s %s%s%s%s", c.lab.self, c.lab.name, a.Test, seed, race, flags)
+	return "reproduce:   ", fmt.Sprintf("%s replay %s %s%s%s%s", c.lab.Self, c.lab.Name, a.Test, seed, race, flags)
 }
 
 // commands returns how to see the run of an answer.
@@ -247,7 +250,7 @@ func (c *explainer) commands(a *why.Answer) (lines []string) {
 // searchLonger returns the command that continues a search.
 func (c *explainer) searchLonger(label, place string) string {
 	seconds := max(longSearch, 2*c.limit).Seconds()
-	return fmt.Sprintf("%s %s why %s %s -time %.0fs%s", label, c.lab.self, c.lab.name, place, seconds, c.flags)
+	return fmt.Sprintf("%s %s why %s %s -time %.0fs%s", label, c.lab.Self, c.lab.Name, place, seconds, c.flags)
 }
 
 var placeForm = regexp.MustCompile(`^(.+?):(\d+)(?::(\d+)(-\d+|=true)?)?:?$`)

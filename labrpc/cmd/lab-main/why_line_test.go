@@ -14,7 +14,7 @@ import (
 func TestPartsHaveTheirTables(t *testing.T) {
 	c := votes(t, nil)
 	var out strings.Builder
-	c.session.out = &out
+	c.term.Out = &out
 	st, ok := c.code.At("vote.go", 5, 0)
 	require.True(t, ok)
 	violated := &result.Failure{

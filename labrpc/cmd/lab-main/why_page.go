@@ -54,7 +54,7 @@ type codeLine struct {
 // page writes a page with the program, and with the answer for each line that the tests of a part run. The page
 // grows with the answers, so that it is useful when the student ends the command.
 func (c *explainer) page(ctx context.Context, part string) error {
-	if err := c.lab.checkPart(c.engine.Parts, part); err != nil {
+	if err := checkPart(c.lab, c.engine.Parts, part); err != nil {
 		return err
 	}
 	if err := c.check(ctx); err != nil {
@@ -70,11 +70,11 @@ func (c *explainer) page(ctx context.Context, part string) error {
 	if err != nil {
 		return err
 	}
-	c.printf("Checking %d lines.\nResults will appear on this page as they come in: %s\n", len(lines), c.rel(p.path))
+	c.term.Printf("Checking %d lines.\nResults will appear on this page as they come in: %s\n", len(lines), c.rel(p.path))
 	began := time.Now()
 	_, err = c.answers(ctx, lines, wholePage, func(n int) error {
 		if n*10/len(lines) > (n-1)*10/len(lines) {
-			c.printf("%d of %d lines, %.0fs\n", n, len(lines), time.Since(began).Seconds())
+			c.term.Printf("%d of %d lines, %.0fs\n", n, len(lines), time.Since(began).Seconds())
 		}
 		_, err := c.writePage(part, lines)
 		return err
@@ -85,12 +85,12 @@ func (c *explainer) page(ctx context.Context, part string) error {
 	if p, err = c.writePage(part, lines); err != nil {
 		return err
 	}
-	c.printf("Found an explanation for %d of %d lines.\n", p.Explained, p.Count)
+	c.term.Printf("Found an explanation for %d of %d lines.\n", p.Explained, p.Count)
 	if p.Late > 0 {
-		c.printf("Time ran out for %d of the remaining lines. Run the command again to pick up where it left off.\n",
+		c.term.Printf("Time ran out for %d of the remaining lines. Run the command again to pick up where it left off.\n",
 			p.Late)
 	}
-	c.printf("page: %s\n", c.rel(p.path))
+	c.term.Printf("page: %s\n", c.rel(p.path))
 	return ctx.Err()
 }
 
@@ -108,9 +108,9 @@ type programPage struct {
 // writePage writes the page for a part with what is known about these lines, also from other commands.
 func (c *explainer) writePage(part string, lines []leaveout.Statement) (*programPage, error) {
 	p := &programPage{
-		Lab:   c.lab.name,
+		Lab:   c.lab.Name,
 		Part:  part,
-		Self:  c.lab.self,
+		Self:  c.lab.Self,
 		Flags: c.flags,
 		Count: len(lines),
 		path:  filepath.Join(c.out, part+".html"),

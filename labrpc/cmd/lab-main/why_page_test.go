@@ -11,6 +11,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"distlabs/labrpc/cmd/internal/lab"
 	"distlabs/labrpc/files"
 	"distlabs/labrpc/order"
 	"distlabs/labrpc/result"
@@ -44,8 +45,8 @@ func votes(t *testing.T, run voting) *explainer {
 	p, err := why.NewProgram(source.New(map[string][]byte{"vote.go": []byte(votingProgram)}))
 	require.NoError(t, err)
 	c := &explainer{switched: &switched{
-		session: session{out: io.Discard},
-		lab:     lab{name: "lab9-votes", self: "lab"},
+		session: sessionIn("", io.Discard),
+		lab:     lab.Lab{Name: "lab9-votes", Self: "lab"},
 		code:    p,
 		out:     t.TempDir(),
 	}}

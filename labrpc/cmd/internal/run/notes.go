@@ -1,0 +1,61 @@
+package run
+
+import (
+	"fmt"
+	"slices"
+
+	"distlabs/labrpc/cmd/internal/lab"
+	"distlabs/labrpc/cmd/internal/terminal"
+	"distlabs/labrpc/internal/say"
+	"distlabs/labrpc/result"
+)
+
+// Notes collects the remarks that cost no points from many runs. It holds one note for each rule.
+type Notes []*note
+
+// A note is the first remark about a rule, with all tests that have made one.
+type note struct {
+	result.Note
+	run   string // the first test, with its seed if that is not the usual one
+	tests []string
+}
+
+// AddOutcome adds the remarks of a test.
+func (n *Notes) AddOutcome(o *Outcome) {
+	for _, result := range o.results {
+		n.Add(o.Job.Test, o.Job.Seed, result.Notes)
+	}
+}
+
+// Add adds the remarks of a run. seed is nil for the usual one.
+func (n *Notes) Add(test string, seed *uint64, remarks []result.Note) {
+	for _, remark := range remarks {
+		at := slices.IndexFunc(*n, func(known *note) bool { return known.Rule == remark.Rule })
+		if at < 0 {
+			first := &note{Note: remark, run: test}
+			if seed != nil {
+				first.run += fmt.Sprintf(" with -seed %d", *seed)
+			}
+			at = len(*n)
+			*n = append(*n, first)
+		}
+		if known := (*n)[at]; !slices.Contains(known.tests, test) {
+			known.tests = append(known.tests, test)
+		}
+	}
+}
+
+// Print prints each note once.
+func (all Notes) Print(t *terminal.Terminal, l lab.Lab) {
+	for _, n := range all {
+		where := n.run
+		if len(n.tests) > 1 {
+			where += " and " + say.Count(len(n.tests)-1, "other test")
+		}
+		text := n.Text
+		if position.MatchString(text) { // otherwise the code need not be read
+			text = l.StudentsCode().WithFolders(text)
+		}
+		t.Printf("note: %s in %s: %s\n", n.Rule, where, terminal.Safe(text))
+	}
+}

@@ -1,0 +1,153 @@
+package run
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"distlabs/labrpc/files"
+	"distlabs/labrpc/result"
+	"distlabs/labrpc/tool/testrun"
+)
+
+// RunSeeds runs the test with several seeds in one process, until one run fails. It writes no files. Pass the record of
+// a failure to [Job.Repeat].
+func (j Job) RunSeeds(ctx context.Context, seeds []uint64) (*testrun.Record, error) {
+	return j.Binary.Test(ctx, testrun.Tests{
+		Tests:   []string{j.Test},
+		Seeds:   seeds,
+		Limit:   j.Limit,
+		Pauses:  j.Pauses,
+		First:   true,
+		Long:    true,
+		Diagram: true,
+	})
+}
+
+// Repeat reproduces the failure that ended a process in which the job's test ran with several seeds. seen is that
+// process's record, with the diagram of the failure.
+//
+// The run is repeated in processes of its own, which write its files. If it does not fail
+// again, the result describes the failure that was seen. The result is nil only if the program may be correct: the
+// process was too slow, or the fault is the course's.
+func (j Job) Repeat(ctx context.Context, seen *testrun.Record, seeds []uint64) (*Outcome, error) {
+	j.Live = true
+	times := testrun.UsualTimes
+	if seen.Slow {
+		times = 1
+	}
+	suspects := suspectsOf(seen, seeds)
+	var tally testrun.Tally
+	for _, seed := range suspects {
+		j.Seed = &seed
+		failed, t, err := j.runRepeatedly(ctx, times)
+		if err != nil && !errors.Is(err, ctx.Err()) {
+			return nil, err
+		}
+		if failed != nil && failed.Failure().Cause.Ours() {
+			return nil, nil
+		}
+		if failed != nil {
+			failed = failed.Shortened()
+			failed.Remarks = append(failed.Remarks, fmt.Sprintf("When rerun with the same seed, the test %s.", t))
+			return failed, nil
+		}
+		if seed == suspects[0] {
+			tally = t
+		}
+	}
+	j.Seed = &suspects[0]
+	o, err := j.asSeen(seen)
+	if o != nil && tally.Runs > 0 {
+		const text = "Rerunning the seed did not reproduce this: the test %s. " +
+			"The bug probably depends on the order in which goroutines run."
+		o.Remarks = append(o.Remarks, fmt.Sprintf(text, tally))
+	}
+	return o, err
+}
+
+// suspectsOf returns the seeds of the runs that may have ended a process, the most probable one first.
+func suspectsOf(seen *testrun.Record, seeds []uint64) []uint64 {
+	if failed := firstFailed(seen); failed != nil {
+		return []uint64{failed.Seed}
+	}
+	if len(seen.Results) == 0 {
+		return seeds[:1]
+	}
+	// A run that panics leaves no result, unless it has several and the panic comes in a later one.
+	last := seen.Results[len(seen.Results)-1].Seed
+	if next := slices.Index(seeds, last) + 1; next < len(seeds) {
+		return []uint64{seeds[next], last}
+	}
+	return []uint64{last}
+}
+
+// firstFailed returns the first result of a process that has not passed, or nil.
+func firstFailed(r *testrun.Record) *result.Result {
+	if i := slices.IndexFunc(r.Results, func(r result.Result) bool { return !r.Passed }); i >= 0 {
+		return &r.Results[i]
+	}
+	return nil
+}
+
+// runRepeatedly runs the job at most a number of times, and returns the first run that has failed, or nil. That run's
+// files remain in the job's folder.
+func (j Job) runRepeatedly(ctx context.Context, times int) (failed *Outcome, tally testrun.Tally, err error) {
+	further := j
+	further.Dir += "-again"
+	defer os.RemoveAll(further.Dir) // an error only wastes space
+	tally, err = testrun.Repetition[*Outcome]{
+		Times:  times,
+		Enough: testrun.UsualEnough,
+		Run: func(ctx context.Context, _ int) (*Outcome, error) {
+			if failed != nil {
+				return further.Run(ctx)
+			}
+			return j.Run(ctx)
+		},
+		Judge: func(o *Outcome) testrun.Judgement {
+			if o.Passed {
+				return testrun.Passed
+			}
+			if failed == nil {
+				failed = o
+				o.KeepLive()
+			}
+			if o.Stuck() || o.Failure().Cause.Ours() {
+				return testrun.FailedSlowly
+			}
+			return testrun.Failed
+		},
+	}.Do(ctx)
+	return failed, tally, err
+}
+
+// asSeen returns the failure in the record of a process, and replaces the job's files by this failure's files. It
+// returns nil if a busy machine or the course may have caused it.
+func (j Job) asSeen(seen *testrun.Record) (*Outcome, error) {
+	if err := files.RemoveAll(j.Dir); err != nil {
+		return nil, err
+	}
+	o := j.OutcomeOf(seen)
+	tooSlow := seen.Slow || o.Stuck() && o.Rule != result.StoppedClock
+	if o.Passed || tooSlow || o.Failure().Cause.Ours() {
+		return nil, nil
+	}
+	if o.Best != nil && o.Best.Failure != nil {
+		o.Best.Failure.Files = nil // the record does not include them
+	}
+	err := os.MkdirAll(j.Dir, 0o777)
+	for name, text := range map[string][]byte{
+		OutputFile:       []byte(seen.Printed()),
+		result.HTMLFile:  seen.Diagram,
+		result.TraceFile: seen.Trace,
+	} {
+		if err == nil && len(text) > 0 {
+			err = os.WriteFile(filepath.Join(j.Dir, name), text, 0o666)
+		}
+	}
+	return o, err
+}

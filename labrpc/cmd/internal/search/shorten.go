@@ -1,0 +1,131 @@
+package search
+
+import (
+	"os"
+	"regexp"
+	"strings"
+	"time"
+
+	"distlabs/labrpc/cmd/internal/lab"
+	"distlabs/labrpc/cmd/internal/run"
+	"distlabs/labrpc/explore"
+	"distlabs/labrpc/order"
+	"distlabs/labrpc/tool/testrun"
+)
+
+// shorten shortens the schedule that was found.
+func (s *randomSearch) shorten(l lab.Lab) (*Finding, error) {
+	p := s.start(s.found.test)
+	defer p.Stop()
+	f := s.found.shortened(l, p)
+	return f, f.complete(p)
+}
+
+// shortened shortens a schedule that has failed. If it does not fail again, the finding describes the original run.
+func (first *failing) shortened(l lab.Lab, p *testrun.Process) *Finding {
+	f := &Finding{Lab: l, Test: first.test, Response: shorten(p, first.Response), first: first}
+	if repeated := f.Repeated; !f.Repeats() {
+		f.Response = first.Response
+		f.Repeated = repeated
+	}
+	return f
+}
+
+const (
+	crashShrinkRuns = 150 // runs for shortening a schedule that ends the process
+	crashCandidates = 10  // schedules that end the process in the same way, of which the shortest is used
+)
+
+// shorten shortens a schedule that fails.
+func shorten(p *testrun.Process, a testrun.Response) testrun.Response {
+	if a.Crash == "" {
+		short, err := p.Ask(order.Request{
+			Seed:   a.Seed,
+			Steps:  a.Steps,
+			Shrink: shrinkBudget,
+			Limit:  maxShortening,
+			Watch:  true,
+		})
+		if err != nil || short.Failure == nil {
+			a.Repeated = short.Runs // 0 if a shorter schedule has ended the process
+			return a
+		}
+		return short
+	}
+	began, seed := time.Now(), a.Seed
+	for range crashCandidates {
+		b, err := p.Ask(order.Request{Seed: seed + 1, Runs: testrun.Turn, Limit: maxRequestTime})
+		if err != nil || time.Since(began) > maxShortening/4 {
+			break
+		}
+		if samePanic(a.Crash, b.Crash) && len(b.Steps) < len(a.Steps) {
+			a = b
+		}
+		seed = max(seed+1, b.Seed)
+	}
+	a.Steps = explore.Shrink(a.Steps, crashShrinkRuns, func(steps []explore.Step) ([]explore.Step, bool, int) {
+		if time.Since(began) > maxShortening {
+			return nil, false, crashShrinkRuns
+		}
+		b, err := p.Ask(order.Request{Seed: a.Seed, Steps: steps})
+		same := err == nil && samePanic(a.Crash, b.Crash)
+		if same {
+			a.Crash = b.Crash // the nodes and goroutines of the shorter run
+		}
+		return b.Steps, same, 1
+	})
+	return a
+}
+
+var digits = regexp.MustCompile(`[0-9]+`)
+
+// samePanic compares the first lines of two panics. An index, for example, may differ.
+func samePanic(a, b string) bool {
+	kind := func(text string) string {
+		line, _, _ := strings.Cut(text, "\n")
+		return digits.ReplaceAllString(line, "")
+	}
+	return kind(a) == kind(b)
+}
+
+// ShortRun looks for a short run that fails in the same way, as lab explore does: in a process of its own, which the
+// student's code may end. It adds the run to the files of the failure, and returns it, or nil. While the part has
+// stubs, the run must break the same rule, because another rule probably belongs to a later step.
+func ShortRun(o *run.Outcome, hasStubs bool) *order.Reply {
+	if f := o.Failure(); o.Job.Realtime || !f.Repeatable() || f.Generated || o.Job.Lab.IsUnwritten(o.Job.Part()) {
+		return nil
+	}
+	p := newProcess(o.Job.Suite, o.Best.Test)
+	p.Seed = o.Best.Seed
+	defer p.Stop()
+	a, err := p.Ask(order.Request{
+		Seed:   o.Best.Seed,
+		Script: true,
+		Pauses: o.Job.Pauses,
+		Shrink: order.ShortBudget,
+		Limit:  maxShortening,
+		Watch:  true,
+	})
+	if err != nil {
+		return nil // for example, the test's nodes cannot follow schedules
+	}
+	if hasStubs && a.Failure != nil && a.Failure.Rule != o.Failure().Rule {
+		return nil
+	}
+	// In a liveness failure, a single step that waits can stand for many timeouts.
+	isTrivial := len(a.Steps) <= 1 && len(a.Stops) == 0 && !(o.Failure().Liveness && len(a.StorySteps) > 1)
+	if a.Failure != nil && a.Failure.Text == o.Failure().Text && isTrivial {
+		return nil // the run would only repeat the message
+	}
+	writeDiagram := func(w *os.File) error {
+		diagram, err := p.Diagram()
+		if err == nil {
+			_, err = w.Write(o.Job.Lab.WithCode(diagram))
+		}
+		return err
+	}
+	if shortFilesOf(p, a.Failure).write(o.Job.Dir) != nil || a.AddShortTo(o.Best, writeDiagram, o.Job.Dir) != nil {
+		return nil // the failure is shown without it
+	}
+	return &a.Reply
+}
