@@ -226,7 +226,7 @@ func (s *Soak) build(ctx context.Context) error {
 		s.bin, err = suite.Binary(ctx, s.Race)
 	}
 	if err == nil {
-		s.bin.Pause = s.Pauses
+		s.bin.Order.Pauses = s.Pauses
 	}
 	return explained(cmp.Or(s.Where, "the reference"), err)
 }

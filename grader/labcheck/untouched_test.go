@@ -80,7 +80,7 @@ func buildPrerequisites(t *testing.T, check *Check) *runner.Suite {
 func writeOnlyDiagrams(t *testing.T, suite *runner.Suite) {
 	bin, err := suite.Binary(t.Context(), false)
 	require.NoError(t, err)
-	bin.Env = append(bin.Env, "DISTLABS_ONLY_DIAGRAM=1")
+	bin.Order.OnlyDiagram = true
 }
 
 // prerequisitesOf returns the reference with only the parts that a part and its tests build on.

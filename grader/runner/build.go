@@ -25,6 +25,7 @@ import (
 	"distlabs/grader/marks"
 	"distlabs/grader/sandbox"
 	"distlabs/labrpc/lint"
+	"distlabs/labrpc/order"
 	"distlabs/labrpc/source"
 	"distlabs/labrpc/tool/computer"
 )
@@ -57,10 +58,10 @@ type lazyBinary struct {
 type Binary struct {
 	Path  string
 	Lab   *marks.Lab
-	Dir   string   // the suite's folder, which is the working directory if there is no sandbox
-	Env   []string // additional environment variables
-	Pause bool     // makes the nodes' goroutines pause between critical sections
-	Files string   // the prefix of the folders in which runs leave their files; "" means Path
+	Dir   string      // the suite's folder, which is the working directory if there is no sandbox
+	Env   []string    // additional environment variables
+	Order order.Order // what its processes do and record; [Course.Execute] adds the runs and their limits
+	Files string      // the prefix of the folders in which runs leave their files; "" means Path
 
 	Writable []string // further folders to which its processes may write
 }

@@ -6,18 +6,19 @@ import (
 	"fmt"
 	"hash/maphash"
 	"io"
+	"maps"
 	"os"
 	"os/exec"
 	"path/filepath"
-	"strconv"
+	"slices"
 	"strings"
 
 	"distlabs/grader/marks"
 	"distlabs/grader/runner/machine"
 	"distlabs/grader/sandbox"
 	"distlabs/labrpc/attest"
+	"distlabs/labrpc/order"
 	"distlabs/labrpc/result"
-	"distlabs/labrpc/simtest"
 	"distlabs/labrpc/stack"
 )
 
@@ -87,9 +88,9 @@ func (bin *Binary) leaves(run marks.Run) string {
 var folderKey = maphash.MakeSeed()
 
 // Execute starts one process for one or more runs and waits for it. The process reads input, which may be
-// nil, and leaves its files in dir. The arguments in further follow the arguments that select the runs.
+// nil, and leaves its files in dir.
 func (c *Course) Execute(
-	ctx context.Context, bin *Binary, runs []marks.Run, dir string, input io.Reader, further ...string,
+	ctx context.Context, bin *Binary, runs []marks.Run, dir string, input io.Reader,
 ) (*Ending, error) {
 	temp := filepath.Join(dir, "tmp")
 	if err := os.RemoveAll(dir); err != nil {
@@ -99,34 +100,25 @@ func (c *Course) Execute(
 		return nil, err
 	}
 	limits := bin.Lab.Limits
-	args, seeds := selectRuns(runs)
-	args = append(args,
-		"-test.paniconexit0", "-test.timeout=0", "-test.artifacts", "-test.outputdir="+dir, "-test.v",
-		fmt.Sprintf("-sim.realtime=%t", runs[0].RealTime),
-		fmt.Sprintf("-sim.budget=real=%v", limits.Real*3/4))
-	if bin.Pause {
-		args = append(args, "-sim.pauses")
-	}
-	if len(runs) > 1 {
-		args = append(args, "-sim.row="+filepath.Join(dir, "row.jsonl"))
+	o := bin.orderFor(runs, dir)
+	args := append(selectRuns(runs), o.Args()...)
+	if o.Mode == order.Row {
 		args = append(args, fmt.Sprintf("-test.failfast=%t", runs[0].Lost == nil))
 		limits.Real = groupTime
 	} else {
 		limits.Real *= patience
 	}
-	cmd := exec.Command(bin.Path, append(args, further...)...)
+	cmd := exec.Command(bin.Path, args...)
 	cmd.Stdin = input
 	if c.Sandbox == nil {
 		cmd.Dir = bin.Dir
 	}
 	// The student's code does not inherit the grader's environment. Without atexit_sleep_ms=0 each run under
 	// the race detector would sleep for 1 s.
-	cmd.Env = append([]string{
-		"HOME=" + temp, "TMPDIR=" + temp, "PATH=/nonexistent", "GOTRACEBACK=all", simtest.ByLab + "=1",
-		simtest.SeedVariable + "=" + seeds,
-		fmt.Sprintf("GOMAXPROCS=%d", runs[0].Processors),
+	cmd.Env = slices.Concat([]string{
+		"HOME=" + temp, "TMPDIR=" + temp, "PATH=/nonexistent", "GOTRACEBACK=all",
 		"GORACE=atexit_sleep_ms=0 exitcode=66 halt_on_error=0",
-	}, bin.Env...)
+	}, o.Env(), bin.Env)
 	l, err := listen(cmd)
 	if err != nil {
 		return nil, err
@@ -158,31 +150,37 @@ func (c *Course) Execute(
 	return p, err
 }
 
-// selectRuns returns the arguments that select tests, and the value of [simtest.SeedVariable].
-func selectRuns(runs []marks.Run) (args []string, selected string) {
-	var tests []string
-	seeds := make(map[string][]string)
-	count := 0
-	for _, r := range runs {
-		name := r.Test.Name
-		if seeds[name] == nil {
-			tests = append(tests, name)
-		}
-		seeds[name] = append(seeds[name], strconv.FormatUint(r.Seed, 10))
-		count = max(count, len(seeds[name]))
+// orderFor returns the order for a process that makes some runs, and leaves its files in dir.
+func (bin *Binary) orderFor(runs []marks.Run, dir string) order.Order {
+	o := bin.Order
+	o.By = order.Grader
+	o.Limits.Real = bin.Lab.Limits.Real * 3 / 4
+	o.Processors = runs[0].Processors
+	o.RealTime = runs[0].RealTime
+	o.Files = dir
+	if len(runs) == 1 {
+		o.Seeds = []uint64{runs[0].Seed}
+		return o
 	}
-	selected = seeds[tests[0]][0]
-	if len(runs) > 1 {
-		var each []string
-		for _, name := range tests {
-			each = append(each, name+"="+strings.Join(seeds[name], ","))
-		}
-		selected = strings.Join(each, ",")
+	o.Mode, o.Results = order.Row, filepath.Join(dir, "row.jsonl")
+	o.TestSeeds = make(map[string][]uint64)
+	for _, r := range runs {
+		o.TestSeeds[r.Test.Name] = append(o.TestSeeds[r.Test.Name], r.Seed)
+	}
+	return o
+}
+
+// selectRuns returns the arguments for package testing.
+func selectRuns(runs []marks.Run) []string {
+	counts := make(map[string]int) // by test
+	for _, r := range runs {
+		counts[r.Test.Name]++
 	}
 	return []string{
-		"-test.run=^(" + strings.Join(tests, "|") + ")$",
-		fmt.Sprintf("-test.count=%d", count),
-	}, selected
+		"-test.run=^(" + strings.Join(slices.Sorted(maps.Keys(counts)), "|") + ")$",
+		fmt.Sprintf("-test.count=%d", slices.Max(slices.Collect(maps.Values(counts)))),
+		"-test.paniconexit0", "-test.timeout=0", "-test.v",
+	}
 }
 
 // lessMemory lowers the memory limit of a run to the memory that is available on this computer, and reports

@@ -6,7 +6,7 @@ import (
 	"distlabs/labrpc/explore"
 )
 
-// A Request makes a test process with the flag -sim.serve run the test's nodes according to schedules. A panic ends the
+// A Request makes a test process in the mode [Serve] run the test's nodes according to schedules. A panic ends the
 // process without a Reply.
 //
 // Its fields select one of three jobs (see [Request.Job]):
@@ -17,9 +17,6 @@ import (
 //
 // With Script instead of Steps, the request uses the steps that the test itself takes. With Runs and Shrink, the
 // random schedule that fails is shortened.
-//
-// The jobs share one struct, because programs name its fields in composite literals, which embedded structs
-// would not allow.
 type Request struct {
 	Seed uint64 `json:"seed,string"` // 0 means the test's own seed
 
@@ -27,7 +24,7 @@ type Request struct {
 	Steps  []explore.Step `json:"steps,omitempty"`
 	Script bool           `json:"script,omitempty"` // run the test itself first, with the seed Seed, and use its steps
 
-	// Pauses makes the test itself run with pauses (see the flag -sim.pauses): before its steps are used if Script is
+	// Pauses makes the test itself run with pauses (see [Order.Pauses]): before its steps are used if Script is
 	// set, and instead of random schedules if Runs is set.
 	Pauses bool `json:"pauses,omitempty"`
 

@@ -10,7 +10,7 @@ import (
 	"strings"
 )
 
-// A process that makes many runs (see order.Order.Row) writes their results to one file, each as a line of JSON.
+// A process that makes many runs (see order.Row) writes their results to one file, each as a line of JSON.
 
 // AppendTo appends the result to the file of a row.
 func (r *Result) AppendTo(path string) error {

@@ -53,7 +53,8 @@ func TestHistoryShowsTheCitedReply(t *testing.T) {
 		}
 		return nil
 	})
-	x := &test{t: t, limits: defaultLimits, result: result.Result{Seed: 1, Lab: "simtest"}, watches: true}
+	x := bareTest(t)
+	x.result.Lab = "simtest"
 	x.opt = Options{Nodes: 2, Checkers: []trace.Checker{citeFirst}}
 	x.body = func(w *World) {
 		w.Start(0, func(env *labrpc.Env) { env.Serve(&tally{env: env}) })
@@ -66,7 +67,9 @@ func TestHistoryShowsTheCitedReply(t *testing.T) {
 		})
 		w.Sleep(time.Second)
 	}
-	r, _ := x.run(1, nil)
+	r := x.begin(1, nil)
+	r.watches = true
+	x.playAside(r)
 	shown := r.lastReplyOf(0, r.shownUntil())
 	require.Len(t, shown, 1)
 	require.Equal(t, "Refuse", screen.FunctionOf(shown[0].Place))
@@ -84,7 +87,8 @@ func TestHistoryEndsWithTheViolation(t *testing.T) {
 		}
 		return trace.Rules{}.BrokenAt("NeverApplies", e, "node 0 applied index %d", e.N)
 	})
-	x := &test{t: t, limits: defaultLimits, result: result.Result{Seed: 1, Lab: "simtest"}, watches: true}
+	x := bareTest(t)
+	x.result.Lab = "simtest"
 	x.opt = Options{Nodes: 2, Checkers: []trace.Checker{rejectApply}}
 	x.body = func(w *World) {
 		w.Start(0, func(env *labrpc.Env) { env.Serve(&tally{env: env}) })
@@ -95,7 +99,9 @@ func TestHistoryEndsWithTheViolation(t *testing.T) {
 		})
 		w.Sleep(time.Second)
 	}
-	r, _ := x.run(1, nil)
+	r := x.begin(1, nil)
+	r.watches = true
+	x.playAside(r)
 	require.Equal(t, "node 0 applied index 1", r.failure.Text)
 
 	arrivals := 0

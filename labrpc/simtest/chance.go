@@ -18,9 +18,9 @@ import (
 // It serves go test, which compiles the student's files unchanged.
 
 // seedGlobals seeds the global sources for the duration of t.
-func seedGlobals(t *testing.T, seed uint64) {
+func seedGlobals(t *testing.T, seed uint64, isRealTime bool) {
 	seedMathRand(int64(derived(seed, "math/rand")))
-	if *realFlag {
+	if isRealTime {
 		return // such a run cannot be repeated, and goroutines of earlier runs may use the source
 	}
 	defer func() { _ = recover() }() // not allowed in a parallel test

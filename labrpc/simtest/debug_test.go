@@ -11,23 +11,20 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"distlabs/labrpc/order"
 	"distlabs/labrpc/result"
 )
 
 func TestADebuggerIsDetected(t *testing.T) {
 	status := filepath.Join(t.TempDir(), "status")
-	require.False(t, debugged(status), "other systems have no such file")
+	require.False(t, debugged(new(order.Order), status), "other systems have no such file")
 	require.NoError(t, os.WriteFile(status, []byte("Name:\ttest\nPid:\t7\nTracerPid:\t0\nUid:\t1\n"), 0o644))
-	require.False(t, debugged(status))
+	require.False(t, debugged(new(order.Order), status))
 	require.NoError(t, os.WriteFile(status, []byte("Name:\ttest\nPid:\t7\nTracerPid:\t41\nUid:\t1\n"), 0o644))
-	require.True(t, debugged(status))
+	require.True(t, debugged(new(order.Order), status))
 
-	*budgetFlag = "real=1s"
-	defer func() { *budgetFlag = "" }()
-	require.False(t, debugged(status), "the limits of the grader remain")
-	*debugFlag = true
-	defer func() { *debugFlag = false }()
-	require.True(t, debugged(status))
+	require.False(t, debugged(&order.Order{By: order.Grader}, status), "the limits of the grader remain")
+	require.True(t, debugged(&order.Order{By: order.Grader, Debug: true}, status))
 }
 
 func TestADebugBuildIsDetected(t *testing.T) {
@@ -53,7 +50,7 @@ func printedInDebugger(t *testing.T, r *run, all ...goroutine) string {
 }
 
 func TestADeadlockIsExplainedOnceInADebugger(t *testing.T) {
-	r := new(run)
+	r := bareTest(t).begin(1, nil)
 	printed := printedInDebugger(t, r, parseStacks(stacks)...)
 	require.Equal(t, 1, strings.Count(printed, result.StoppedClock))
 	require.Contains(t, printed, "append.go:88")
@@ -69,6 +66,6 @@ func TestSteppingIsNotADeadlock(t *testing.T) {
 	for _, state := range []string{"running", "runnable", "syscall", "debug call"} {
 		stepped := running(5, "0xc000116000", false)
 		stepped.State = state
-		require.Empty(t, printedInDebugger(t, new(run), append(parseStacks(stacks), stepped)...), state)
+		require.Empty(t, printedInDebugger(t, bareTest(t).begin(1, nil), append(parseStacks(stacks), stepped)...), state)
 	}
 }

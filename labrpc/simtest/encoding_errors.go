@@ -6,9 +6,9 @@ import (
 	"runtime/debug"
 	"slices"
 	"strings"
-	"sync"
 
 	"distlabs/labrpc/internal/clue"
+	"distlabs/labrpc/order"
 	"distlabs/labrpc/result"
 )
 
@@ -25,9 +25,6 @@ func (e *encodingError) String() string {
 	return fmt.Sprintf("labgob returned an error at %s: %s.", e.place, e.text)
 }
 
-// writeClue keeps a process with thousands of runs from repeating the same error.
-var writeClue sync.Once
-
 // recordEncodingError is called in the goroutine to which labgob returns err.
 func (r *run) recordEncodingError(err error) {
 	if r.encodingError.Load() != nil || r.bodyEnded.Load() {
@@ -41,8 +38,8 @@ func (r *run) recordEncodingError(err error) {
 		if from := callers(&g); len(from) > 0 { // a helper may only have passed the value on
 			e.place += ", " + from[0]
 		}
-		if r.encodingError.CompareAndSwap(nil, e) && os.Getenv(ByLab) != "" {
-			writeClue.Do(func() { clue.Write(os.Stderr, e.String()) })
+		if r.encodingError.CompareAndSwap(nil, e) && r.order.By != order.GoTest {
+			r.process.writeClue.Do(func() { clue.Write(os.Stderr, e.String()) })
 		}
 	}
 }

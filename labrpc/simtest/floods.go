@@ -2,7 +2,6 @@ package simtest
 
 import (
 	"fmt"
-	"os"
 	"runtime"
 	"slices"
 	"testing/synctest"
@@ -16,11 +15,8 @@ import (
 const whyFlood = "A loop that sends messages must wait for some milliseconds in each iteration. Check your units: " +
 	`a duration without a unit is in nanoseconds, so write 50 * time.Millisecond, not 50. (handout "Virtual time")`
 
-// hadFlood reports whether a flood has ended a run of this process.
-var hadFlood bool
-
-// looksForFloods reports whether a flood of requests ends the runs of this process.
-func looksForFloods() bool { return os.Getenv(flood.Variable) != "" && !*realFlag }
+// looksForFloods reports whether a flood of requests ends the run.
+func (r *run) looksForFloods() bool { return r.order.Floods && !r.order.RealTime }
 
 // countCall fails the run if a call completes a flood. It runs in the dispatcher.
 func (r *run) countCall(route flood.Route, at time.Duration) {
@@ -74,7 +70,7 @@ func sourceOfCalls(inside []goroutine) string {
 // start millions of calls in that time.
 func (r *run) awaitNodes() {
 	end := time.Now().Add(r.drains())
-	if looksForFloods() && r.schedule == nil && !r.flooded.Load() { // after a schedule, a Call ends its goroutine
+	if r.looksForFloods() && r.schedule == nil && !r.flooded.Load() { // after a schedule, a Call ends its goroutine
 		r.checkLateFlood()
 	}
 	if !r.flooded.Load() {

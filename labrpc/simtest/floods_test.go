@@ -6,7 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"distlabs/labrpc"
-	"distlabs/labrpc/internal/flood"
+	"distlabs/labrpc/order"
 	"distlabs/labrpc/result"
 )
 
@@ -17,8 +17,7 @@ func TestFloodNamesTheSleep(t *testing.T) {
 	for _, test := range []string{"TestFlood", "TestFloodAfterCrash", "TestFloodAtEnd"} {
 		t.Run(test, func(t *testing.T) {
 			dir := t.TempDir()
-			p := startWith(t, flood.Variable+"=1", "^"+test+"$", "-test.artifacts", "-test.outputdir", dir)
-			p.dir = dir
+			p := startWith(t, order.Order{Floods: true, Files: dir}, "^"+test+"$")
 			f := p.result(t).Failure
 			require.NotNil(t, f)
 			require.Equal(t, result.TinySleeps, f.Rule)

@@ -8,6 +8,7 @@ import (
 
 	"distlabs/labrpc"
 	"distlabs/labrpc/explore"
+	"distlabs/labrpc/order"
 	"distlabs/labrpc/result"
 )
 
@@ -43,11 +44,12 @@ func (p plotPauser) Pause(at *explore.Place, _ time.Duration, node func() int) t
 // With the flag -sim.pauses, Advise is the same as Generate.
 func Advise(t *testing.T, steps int, generator Generator) {
 	t.Helper()
-	if *pausesFlag {
+	p := processOf(t)
+	if p.order.Pauses {
 		Generate(t, steps, generator)
 		return
 	}
-	if *serveFlag || labrpc.RaceEnabled || seedFor(t)%adviceEach != 0 {
+	if p.order.Mode == order.Serve || labrpc.RaceEnabled || p.seedFor(t)%adviceEach != 0 {
 		return
 	}
 	sample := generator(0)
@@ -55,7 +57,7 @@ func Advise(t *testing.T, steps int, generator Generator) {
 	if t.Failed() {
 		return // the code is refused
 	}
-	g := &generation{test: newTest(t, sample.Options, nil), generator: generator, journal: new(journal)}
+	g := &generation{test: p.newTest(t, sample.Options, nil), generator: generator, journal: new(journal)}
 	loud := silence()
 	note, ended := g.advice(steps, sample.FurtherTest)
 	loud()
@@ -96,7 +98,8 @@ func (g *generation) advice(steps int, furtherTest string) (note *result.Note, e
 	text := fmt.Sprintf("%s This happened in a run where goroutines were paused between critical sections, so it "+
 		"%s. %s Steps: %s.", sentence(short.failure.Text), costsNothing(), lines[0], strings.Join(story, "; "))
 	if furtherTest != "" {
-		text += " One of your tests reproduces this run: " + again(&result.Result{Lab: g.result.Lab, Test: furtherTest, Seed: g.result.Seed})
+		further := &result.Result{Lab: g.result.Lab, Test: furtherTest, Seed: g.result.Seed}
+		text += " One of your tests reproduces this run: " + again(g.order, further)
 	}
 	return &result.Note{Rule: short.failure.Rule, Text: text}, true
 }

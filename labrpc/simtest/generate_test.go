@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"distlabs/labrpc/internal/work"
+	"distlabs/labrpc/order"
 	"distlabs/labrpc/result"
 )
 
@@ -38,7 +39,7 @@ func failsAfter(fail func(*World), needed ...int) Generator {
 func violate(w *World) { w.Failf("Order", "the steps are out of order") }
 
 func newGeneration(t *testing.T, g Generator, j *journal) *generation {
-	return &generation{test: newTest(t, Options{}, nil), generator: g, journal: j}
+	return &generation{test: newProcess(order.Order{}).newTest(t, Options{}, nil), generator: g, journal: j}
 }
 
 func TestGeneratedRunsUseTheirSteps(t *testing.T) {
@@ -90,7 +91,7 @@ func TestShortestGeneratedFailureIsShown(t *testing.T) {
 	for step := range shortEnough {
 		many = append(many, step)
 	}
-	first := derived(seedFor(t), "generated")
+	first := derived(newProcess(order.Order{}).seedFor(t), "generated")
 	g := newGeneration(t, func(seed uint64) Generated {
 		if seed == first+3 {
 			return failsAfter(violate, 5)(seed)
@@ -153,8 +154,8 @@ func TestJournalContinuesAfterPanics(t *testing.T) {
 }
 
 func TestFailureNamesTheFurtherTest(t *testing.T) {
-	t.Setenv(ByLab, "1")
 	g := newGeneration(t, failsAfter(violate, 9), new(journal))
+	g.order.By = order.Lab
 	g.result.Lab = "lab4-raft"
 	require.True(t, g.search(100))
 	a, err := g.show()

@@ -3,6 +3,7 @@
 package simtest
 
 import (
+	"distlabs/labrpc/order"
 	"distlabs/labrpc/result"
 	"distlabs/labrpc/stack"
 )
@@ -10,7 +11,7 @@ import (
 // The grader checks the student's files before it builds a suite, and its sandbox does not contain them.
 // Without package lint, linking a suite takes a fifth less time.
 
-func refusal() *result.Failure { return nil }
+func refusal(order.Caller) *result.Failure { return nil }
 
 func loopsCompareTimes([]goroutine) (compares, isKnown bool) { return false, false }
 

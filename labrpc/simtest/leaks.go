@@ -7,14 +7,10 @@ import (
 
 	"distlabs/labrpc"
 	"distlabs/labrpc/internal/say"
+	"distlabs/labrpc/order"
 	"distlabs/labrpc/result"
 	"distlabs/labrpc/stack"
 )
-
-// leak describes the goroutines of the code under test that an earlier run of this row
-// left. Later runs do not read the stacks again: this takes longer than a run, because
-// the runtime returns the goroutines of all runs together.
-var leak string
 
 // leftovers handles goroutines that remain in the bubble, which synctest reports by a
 // panic. They are a note, or a failure in labs that forbid them.
@@ -34,9 +30,9 @@ func (r *run) leftovers() {
 	if r.flooded.Load() {
 		return // the nodes had no time to stop
 	}
-	if leak != "" && !r.opt.LeaksFail {
+	if r.process.leak != "" && !r.opt.LeaksFail {
 		if !r.failed() {
-			r.note(result.LeakedGoroutines, "goroutines were still waiting after the test ended, "+leak)
+			r.note(result.LeakedGoroutines, "goroutines were still waiting after the test ended, "+r.process.leak)
 		}
 		return
 	}
@@ -56,8 +52,8 @@ func (r *run) leftovers() {
 		return // all remaining goroutines belong to the test
 	}
 	why := whyLeaked(left, r.isOfClient)
-	if *rowFlag != "" {
-		leak = fmt.Sprintf("as they were after %s: %s %s", r.t.Name(), strings.Join(counted(places), " "), why)
+	if r.order.Mode == order.Row {
+		r.process.leak = fmt.Sprintf("as they were after %s: %s %s", r.t.Name(), strings.Join(counted(places), " "), why)
 	}
 	text := fmt.Sprintf("%d goroutines were still waiting", len(left))
 	if len(left) == 1 {

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"distlabs/labrpc"
+	"distlabs/labrpc/order"
 	"distlabs/labrpc/result"
 )
 
@@ -44,7 +45,7 @@ func TestCallsHaveALimit(t *testing.T) {
 				tc.call(w, func() { time.Sleep(d) })
 				w.Sleep(2 * CallLimit)
 			}
-			r, ended := newTest(t, Options{Nodes: 1}, body).run(1, nil)
+			r, ended := newProcess(order.Order{}).newTest(t, Options{Nodes: 1}, body).run(1, nil)
 			require.True(t, ended, tc.name)
 			return r.failure
 		}

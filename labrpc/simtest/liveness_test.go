@@ -12,7 +12,6 @@ import (
 	"distlabs/labrpc"
 	"distlabs/labrpc/explore"
 	"distlabs/labrpc/order"
-	"distlabs/labrpc/result"
 	"distlabs/labrpc/trace"
 )
 
@@ -74,7 +73,8 @@ func (g gossip) test(t *testing.T) *test {
 		w.WaitFor("Convergence", "agreement", 3*time.Second, func() bool { return l.heard.Load() == news.Load() })
 	}
 	o := Options{Names: []string{"speaker", "listener"}}
-	x := &test{t: t, opt: o, limits: defaultLimits, result: result.Result{Seed: 1}}
+	x := bareTest(t)
+	x.opt = o
 	x.opt.Explore = func(bool) (Options, func(*World, *explore.Scheduler)) { return o, nodes }
 	return x
 }

@@ -18,7 +18,7 @@ func (w *World) Blame(lines ...string) { w.run.origin.CompareAndSwap(nil, &lines
 //
 // The grader does not use -sim.watch. So a graded run never blames an earlier lab, whose code may be the staff's.
 func (x *test) seekOrigin(r *run) (ended bool) {
-	wanted := *watchFlag && x.opt.Layered && !*realFlag && !labrpc.RaceEnabled
+	wanted := x.order.Watch && x.opt.Layered && !x.order.RealTime && !labrpc.RaceEnabled
 	if !wanted || !r.failed() || !r.failure.Repeatable() {
 		return true
 	}
@@ -32,7 +32,7 @@ func (x *test) seekOrigin(r *run) (ended bool) {
 	ended = x.playAside(again)
 	loud()
 	if !ended {
-		endless = true
+		x.process.hadEndless = true
 		again.net.Load().Seize() // its goroutines may still run
 	}
 	if lines := again.origin.Load(); lines != nil {

@@ -2,7 +2,6 @@ package simtest
 
 import (
 	"context"
-	"flag"
 	"fmt"
 	"runtime"
 	"runtime/pprof"
@@ -20,9 +19,6 @@ import (
 	"distlabs/labrpc/trace"
 )
 
-var pausesFlag = flag.Bool("sim.pauses", false, "pause the nodes' goroutines between critical sections in tests that "+
-	"allow it; only rules that hold in an asynchronous system are then enforced")
-
 // compiledUnchanged is set by the linker if the student's files do not compile with pauses; see computer.UnchangedFlag.
 var compiledUnchanged string
 
@@ -37,13 +33,11 @@ const longestPause = 6
 // pauser returns the Pauser of a run, or nil if the run has no pauses.
 func (x *test) pauser(seed uint64, s *explore.Scheduler) explore.Pauser {
 	switch {
-	case !x.opt.Pauses || *realFlag, s != nil && !s.CanPause():
+	case !x.opt.Pauses || x.order.RealTime, s != nil && !s.CanPause():
 		return nil
 	case s != nil:
 		return s
-	case x.stops != nil:
-		return x.stops
-	case x.pauses || *pausesFlag:
+	case x.pauses || x.order.Pauses:
 		return explore.NewPauses(seed, longestPause)
 	}
 	return nil

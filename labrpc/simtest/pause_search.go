@@ -26,7 +26,6 @@ const (
 // and returns it. If r has passed, any failure counts. It returns r if there is no other run.
 // ended is false if the search had to abandon a run. Its goroutines would disturb all later runs of the process.
 func (x *test) suspects(seed uint64, r *run) (found *run, ended bool) {
-	defer func() { x.stops = nil }()
 	random := rand.New(rand.NewPCG(seed, 0))
 	var groups [][]string // of places that have not been tried yet
 	for began, tries := ProcessorTime(), 0; ProcessorTime()-began < suspectsTime; tries++ {
@@ -41,10 +40,12 @@ func (x *test) suspects(seed uint64, r *run) (found *run, ended bool) {
 			random.Shuffle(len(places), func(i, j int) { places[i], places[j] = places[j], places[i] })
 			groups = slices.Collect(slices.Chunk(places, (len(places)+2)/3))
 		}
-		x.stops = explore.NewPauses(random.Uint64(), longestPause).Only(groups[0])
+		next := x.begin(seed, nil)
+		if pauses := explore.NewPauses(random.Uint64(), longestPause); next.pauser != nil {
+			next.pauser = pauses.Only(groups[0])
+		}
 		groups = groups[1:]
-		next, ended := x.run(seed, nil)
-		if !ended {
+		if !x.playAside(next) {
 			next.net.Load().Seize()
 			return r, false
 		}

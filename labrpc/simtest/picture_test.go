@@ -35,7 +35,7 @@ func repeatReading(t *testing.T, test string) (first, again process) {
 	first = start(t, test)
 	page, _ := first.diagram(t)
 	require.True(t, trace.IsUnread(page))
-	again = start(t, test, "-sim.show", order.Stretch{Window: trace.WindowOf(page)}.Flag())
+	again = start(t, test, order.Order{Show: true, Stretch: &order.Stretch{Window: trace.WindowOf(page)}}.Args()...)
 	require.True(t, first.result(t).Failure.IsSame(again.result(t).Failure))
 	return first, again
 }

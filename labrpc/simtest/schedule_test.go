@@ -8,7 +8,7 @@ import (
 
 	"distlabs/labrpc"
 	"distlabs/labrpc/explore"
-	"distlabs/labrpc/result"
+	"distlabs/labrpc/order"
 	"distlabs/labrpc/trace"
 )
 
@@ -31,7 +31,7 @@ func (b *inbox) Take(n *note, _ *struct{}) {
 
 // searched explores random schedules of an inbox. It returns the run that decides the result, and the number of runs.
 func searched(t *testing.T, events int, fails func() bool) (decides *run, runs int) {
-	x := &test{t: t, limits: defaultLimits, result: result.Result{Seed: 1}}
+	x := bareTest(t)
 	x.opt = Options{Nodes: 2, Explore: func(bool) (Options, func(*World, *explore.Scheduler)) {
 		return Options{Nodes: 2}, func(w *World, s *explore.Scheduler) {
 			runs++
@@ -69,4 +69,14 @@ func TestExplore(t *testing.T) {
 	_, runs = searched(t, 1000, func() bool { return false })
 	require.Positive(t, runs)
 	require.LessOrEqual(t, runs, 10)
+}
+
+func TestAPlanAppliesOnlyToItsTestAndSubtests(t *testing.T) {
+	p := newProcess(order.Order{})
+	t.Run("explored", func(t *testing.T) {
+		p.runWith(t, func(inner *testing.T) {
+			inner.Run("a/b", func(t *testing.T) { require.Equal(t, 500, p.planFor(t).events) })
+		}, func(p *plan) { p.events = 500 })
+		require.Zero(t, p.planFor(t))
+	})
 }

@@ -1,25 +1,16 @@
 package simtest
 
 import (
-	"flag"
 	"os"
 
 	"distlabs/labrpc/order"
 	"distlabs/labrpc/trace"
 )
 
-var shrinkFlag = flag.Int("sim.shrink", 0,
-	"after a rule is violated, search for a short run that also violates it; `cost` is the maximum number of events "+
-		"to simulate (0 disables the search)")
-
-// KeepLong is the environment variable that leaves a generated run as long as it was when it failed. It isn't a flag,
-// because lab also sets it for tests that don't use this package.
-const KeepLong = "DISTLABS_KEEP_LONG"
-
 // shorten adds a short run to the failure of r.
 func (x *test) shorten(r *run) {
 	f := r.result.Failure
-	if *shrinkFlag <= 0 || *realFlag || f == nil || !f.Repeatable() || x.opt.Explore == nil {
+	if x.order.Shrink <= 0 || x.order.RealTime || f == nil || !f.Repeatable() || x.opt.Explore == nil {
 		return
 	}
 	if r.files != nil && r.files.taken {
@@ -29,7 +20,7 @@ func (x *test) shorten(r *run) {
 		return // the beginning is missing
 	}
 	loud := silence()
-	a, short := x.answer(order.Request{Seed: r.result.Seed, Steps: r.steps(), Shrink: *shrinkFlag, Watch: true}, f)
+	a, short := x.answer(order.Request{Seed: r.result.Seed, Steps: r.steps(), Shrink: x.order.Shrink, Watch: true}, f)
 	loud()
 	if err := a.AddShortTo(&r.result, short.diagram, r.t.ArtifactDir()); err != nil {
 		r.t.Error(err)

@@ -6,21 +6,16 @@ import "testing"
 // and none while its nodes follow a schedule, so that the search checks the same rules whichever test it starts from.
 // The exception is [ExploreTolerantly].
 func Tolerated[Slips any](w *World, byTheTest Slips) Slips {
-	if w.run.schedule != nil && !schedulesTolerate {
+	if w.run.schedule != nil && !w.run.plan.tolerates {
 		var none Slips
 		return none
 	}
 	return byTheTest
 }
 
-// schedulesTolerate is true during [ExploreTolerantly].
-var schedulesTolerate bool
-
 // ExploreTolerantly is like [Explore], but the schedules overlook the same mistakes as the test's script. It is for
 // graded tests, whose seeds students can't try, so that a rare and harmless mistake doesn't cost points by chance.
 func ExploreTolerantly(t *testing.T, events int, test func(*testing.T)) {
 	t.Helper()
-	schedulesTolerate = true
-	defer func() { schedulesTolerate = false }()
-	Explore(t, events, test)
+	processOf(t).runWith(t, test, func(p *plan) { p.events, p.tolerates = events, true })
 }

@@ -31,7 +31,7 @@ func Numbers() []int { return []int{math.MinInt, -1, 0, 1, math.MaxInt} }
 // first run of a test uses the first value. The last two digits of the run's seed are this number.
 func Vary[V any](t *testing.T, values ...V) V {
 	t.Helper()
-	return values[seedFor(t)%100%uint64(len(values))]
+	return values[processOf(t).seedFor(t)%100%uint64(len(values))]
 }
 
 // Rarely returns the first value in the first run of a test and in every fourth one after it, and otherwise the

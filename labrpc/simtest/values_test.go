@@ -9,8 +9,9 @@ import (
 
 // The run that has the seed 12307 is number 7.
 func TestVary(t *testing.T) {
-	defer func(seed string) { *seedFlag = seed }(*seedFlag)
-	*seedFlag = "12307"
+	o := &processOf(t).order
+	defer func(seeds []uint64) { o.Seeds = seeds }(o.Seeds)
+	o.Seeds = []uint64{12307}
 	require.Equal(t, "d", Vary(t, "a", "b", "c", "d"))
 	require.Equal(t, 7, Vary(t, 0, 1, 2, 3, 4, 5, 6, 7, 8))
 }

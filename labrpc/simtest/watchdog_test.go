@@ -10,6 +10,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"distlabs/labrpc/order"
 	"distlabs/labrpc/result"
 	"distlabs/labrpc/stack"
 )
@@ -321,7 +322,7 @@ func TestWaitingForTheMachineIsNoFailure(t *testing.T) {
 // Only the time counts in which the machine worked for the run. A run that got hardly
 // any has no verdict, and the grader repeats it.
 func TestAStarvedRunIsNobodysFault(t *testing.T) {
-	r := &run{limits: Limits{Real: time.Minute}}
+	r := &run{order: new(order.Order), limits: Limits{Real: time.Minute}}
 	for _, c := range []struct {
 		elapsed, had time.Duration
 		cause        result.Cause // "" for no failure
@@ -429,18 +430,12 @@ func TestAssertionsAreToldInASentence(t *testing.T) {
 }
 
 func TestARealTimeRunIsShort(t *testing.T) {
-	l, err := limitsOf(Limits{Virtual: time.Second})
-	require.NoError(t, err)
+	l := limitsOf(new(order.Order), Limits{Virtual: time.Second})
 	require.Equal(t, Limits{Virtual: time.Second, Real: time.Minute, Events: 5_000_000}, l)
 
-	*realFlag = true
-	defer func() { *realFlag = false }()
-	l, err = limitsOf(Limits{})
-	require.NoError(t, err)
-	require.Equal(t, 10*time.Second, l.Real)
-	l, err = limitsOf(Limits{Real: time.Second})
-	require.NoError(t, err)
-	require.Equal(t, time.Second, l.Real)
+	o := &order.Order{RealTime: true}
+	require.Equal(t, 10*time.Second, limitsOf(o, Limits{}).Real)
+	require.Equal(t, time.Second, limitsOf(o, Limits{Real: time.Second}).Real)
 }
 
 // A handler that waits in a function of the course is no leak: the student's code cannot end this wait.

@@ -14,9 +14,6 @@ import (
 // The files that a failed run leaves for the report, such as its trace, are stored as blobs. A stored outcome
 // names such a file by the blob's digest, a slash and the file's name.
 
-// onlyDiagram tells package simtest not to write the trace formats that reports don't use.
-const onlyDiagram = "DISTLABS_ONLY_DIAGRAM=1"
-
 // keepArtifacts stores the files of a run, and replaces their paths in the outcome by their stored names. If
 // its first failure violates a rule of the lab, it adds a short run (short.go) and the nodes' states (picture.go).
 // It drops the files of this failure if a run with a lower number failed in the same way, because the report shows

@@ -35,8 +35,9 @@ func (w *chunkWork) readNodes(ctx context.Context, run marks.Run, f *marks.Failu
 		return err
 	}
 	dir := fmt.Sprintf("%s-picture-%s", bin.Path, run.Test.Name)
-	stretch := order.Stretch{Window: trace.WindowOf(diagram)}
-	p, err := w.course.Execute(ctx, withSearchTime(bin), []marks.Run{run}, dir, nil, "-sim.show", stretch.Flag())
+	bin = withSearchTime(bin)
+	bin.Order.Show, bin.Order.Stretch = true, &order.Stretch{Window: trace.WindowOf(diagram)}
+	p, err := w.course.Execute(ctx, bin, []marks.Run{run}, dir, nil)
 	if ctx.Err() != nil {
 		return context.Cause(ctx)
 	}

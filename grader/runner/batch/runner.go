@@ -16,6 +16,7 @@ import (
 	"distlabs/grader/runner"
 	"distlabs/grader/runner/store"
 	"distlabs/grader/sandbox"
+	"distlabs/labrpc/order"
 )
 
 // A Runner runs tests. It takes a chunk from the queue, gets the test binary from the
@@ -231,6 +232,6 @@ func (w *chunkWork) binary(ctx context.Context, race bool) (*runner.Binary, erro
 	if !disk.Exists(dir) {
 		dir = w.dir // on another computer the tests find no files, as in a sandbox
 	}
-	w.bins[i] = &runner.Binary{Path: path, Lab: w.task.studentsLab(), Dir: dir, Env: []string{onlyDiagram}}
+	w.bins[i] = &runner.Binary{Path: path, Lab: w.task.studentsLab(), Dir: dir, Order: order.Order{OnlyDiagram: true}}
 	return w.bins[i], nil
 }

@@ -88,9 +88,10 @@ func (w *chunkWork) shorten(ctx context.Context, run marks.Run, f *marks.Failure
 // found, if any.
 func (w *chunkWork) search(ctx context.Context, bin *runner.Binary, run marks.Run, f *marks.Failure) error {
 	limited := withSearchTime(bin)
+	limited.Order.Shrink = order.ShortBudget
+	dir := fmt.Sprintf("%s-short-%s", bin.Path, run.Test.Name)
 	for range repetitions {
-		p, err := w.course.Execute(ctx, limited, []marks.Run{run}, fmt.Sprintf("%s-short-%s", bin.Path, run.Test.Name),
-			nil, fmt.Sprintf("-sim.shrink=%d", order.ShortBudget))
+		p, err := w.course.Execute(ctx, limited, []marks.Run{run}, dir, nil)
 		if ctx.Err() != nil {
 			return context.Cause(ctx)
 		}

@@ -11,9 +11,6 @@ import (
 	"distlabs/labrpc/trace"
 )
 
-// Variable is the environment variable that tells a test process to look for floods.
-const Variable = "DISTLABS_FLOODS"
-
 // A flood consists of limit hasty requests within one window of virtual time. A request is hasty if it follows the
 // previous request on its route after a tiny pause, and neither a message nor the test has prompted it. A correct
 // program may therefore send any number of requests at once, or as fast as its clients and the network demand.

@@ -2,9 +2,13 @@ package racetest
 
 import (
 	"fmt"
+	"path/filepath"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"distlabs/labrpc/order"
 )
 
 // The race detector must report nothing for programs without a race, although it
@@ -41,10 +45,13 @@ func TestNoFalseAlarm(t *testing.T) {
 		for _, s := range settings {
 			outcomes := make([]outcome, (s.seeds+atOnce-1)/atOnce)
 			each(len(outcomes), busy, func(i int) {
-				count := min(atOnce, s.seeds-i*atOnce)
+				o := order.Order{Mode: order.Row, Results: filepath.Join(t.TempDir(), "row")}
+				for seed := i * atOnce; seed < min((i+1)*atOnce, s.seeds); seed++ {
+					o.Seeds = append(o.Seeds, uint64(seed))
+				}
 				outcomes[i] = job{
-					binary: bin.race, pattern: "^" + p.test + "$", procs: s.procs, args: s.args,
-					env: []string{fmt.Sprintf("RACETEST_SEEDS=%d %d", i*atOnce, count)},
+					binary: bin.race, pattern: "^" + p.test + "$", procs: s.procs,
+					args: slices.Concat(s.args, o.Args(), []string{fmt.Sprint("-test.count=", len(o.Seeds))}),
 				}.run(t)
 			})
 			alarms := 0

@@ -25,8 +25,8 @@ import (
 	"distlabs/labrpc/stack"
 )
 
-// A Process is a test process that runs schedules (see the flag -sim.serve of package
-// simtest). It starts with the first request, and again after a panic.
+// A Process is a test process that runs schedules (see [order.Serve]). It starts with the first request, and again
+// after a panic.
 type Process struct {
 	Lab, Test string        // immutable; the names of the lab and of the test
 	Seed      uint64        // immutable; 0 means the test's default seed
@@ -34,11 +34,11 @@ type Process struct {
 	Dir       string        // immutable; the folder of the lab
 	Env       []string      // immutable; additional environment variables
 	Limit     time.Duration // immutable; the longest time for a request; 0 means one minute
-	Budget    string        // immutable; the limits of each run, as for -sim.budget; "" keeps the test's limits
+	Order     order.Order   // immutable; its mode and seeds are replaced, and its caller is lab by default
 
 	// Run, if set, runs a process that replies to one request and exits, for example in a sandbox. The process
-	// must be started with -sim.serve, reads the request from its standard input, and may write to the folder
-	// files. Binary, Dir, Env, Limit and Budget are then ignored.
+	// must be in the mode [order.Serve], reads the request from its standard input, and may write to the folder
+	// files. Binary, Dir, Env, Limit and Order are then ignored.
 	Run   func(request []byte, files string) (*Record, error) // immutable; nil for a process on this computer
 	Files string                                              // immutable; the folder for files; "" for a temporary one
 
@@ -246,14 +246,16 @@ func (p *Process) start() (err error) {
 		return errors.New("the test was stopped before it could start")
 	}
 	only := "^" + strings.ReplaceAll(regexp.QuoteMeta(p.Test), "/", "$/^") + "$" // with a subtest, if Test names one
-	cmd := exec.Command(p.Binary,
-		"-test.run", only, "-test.count", "1", "-test.cpu", "1", "-test.timeout", "0", "-test.paniconexit0",
-		"-sim.serve", "-sim.budget", p.Budget)
+	o := p.Order
+	o.Mode, o.Seeds = order.Serve, nil
 	if p.Seed != 0 { // a test draws its options before the first request
-		cmd.Args = append(cmd.Args, fmt.Sprint("-sim.seed=", p.Seed))
+		o.Seeds = []uint64{p.Seed}
 	}
+	cmd := exec.Command(p.Binary, append(o.Args(),
+		"-test.run", only, "-test.count", "1", "-test.cpu", "1", "-test.timeout", "0", "-test.paniconexit0")...)
 	cmd.Dir = p.Dir
-	cmd.Env = environment(append([]string{"GOGC=200"}, p.Env...)...) // new memory costs more time than its collection
+	const collection = "GOGC=200" // new memory costs more time than its collection
+	cmd.Env = environment(slices.Concat([]string{collection}, p.Env, o.Env())...)
 	in, err1 := cmd.StdinPipe()
 	out, err2 := cmd.StdoutPipe()
 	p.record, p.errs = new(Record), new(Output)

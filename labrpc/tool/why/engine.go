@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"slices"
 	"sync"
 	"time"
@@ -270,14 +269,14 @@ const (
 )
 
 // budget returns the limits for runs of some tests.
-func (e *Engine) budget(tests []string) string {
+func (e *Engine) budget(tests []string) order.Limits {
 	limit, events := leastReal, int64(leastEvents)
 	for _, part := range e.whole.Parts {
 		for _, test := range tests {
 			limit, events = max(limit, longer*part.Runs[test].Cost), max(events, longer*part.Runs[test].Events)
 		}
 	}
-	return fmt.Sprintf("real=%v,events=%d", limit, events)
+	return order.Limits{Real: limit, Events: events}
 }
 
 // Fails runs tests without some statements, each with its usual seed, until one fails. If the statements lock and
@@ -288,7 +287,7 @@ func (e *Engine) Fails(ctx context.Context, tests []string,
 		Tests:   tests,
 		Without: without,
 		First:   true,
-		Budget:  "real=1m",
+		Limits:  order.Limits{Real: time.Minute},
 		Limit:   time.Duration(len(tests)) * time.Minute,
 	}
 	r, err := e.Runner.Test(ctx, t)
@@ -342,7 +341,7 @@ func (e *Engine) rerun(ctx context.Context, t testrun.Tests, a *Answer) (*result
 	t.Tests = []string{a.Test}
 	t.Limit = e.slow() * again
 	if t.Without != nil {
-		t.Budget = e.budget(t.Tests)
+		t.Limits = e.budget(t.Tests)
 	}
 	t.Seeds = a.seeds()
 	r, err := e.Runner.Test(ctx, t)

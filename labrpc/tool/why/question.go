@@ -251,7 +251,7 @@ func (q *question) run(ctx context.Context, rest []string, seeds []uint64) ([]st
 			Tests:   tests,
 			Seeds:   seeds,
 			First:   true,
-			Budget:  q.engine.budget(tests),
+			Limits:  q.engine.budget(tests),
 			Limit:   time.Until(q.latest),
 		}
 		r, err := q.engine.Runner.Test(ctx, t)

@@ -40,9 +40,9 @@ type Local struct {
 const longest = 20 * time.Second
 
 // The limits of a run that follows a schedule, and of one that may be slow.
-const (
-	budget     = "real=1s,events=50000"
-	slowBudget = "real=5s"
+var (
+	budget     = order.Limits{Real: time.Second, Events: 50_000}
+	slowBudget = order.Limits{Real: 5 * time.Second}
 )
 
 // Start implements [Runner].
@@ -52,7 +52,7 @@ func (l Local) Start(test string, without []int) Nodes {
 		Binary: l.Binary,
 		Dir:    l.Dir,
 		Env:    []string{testrun.Without(without)},
-		Budget: budget,
+		Order:  order.Order{By: order.Experiment, Limits: budget},
 		Limit:  longest * time.Duration(cmp.Or(l.Slow, slow)) / slow,
 	}
 }
@@ -61,7 +61,7 @@ func (l Local) Start(test string, without []int) Nodes {
 // time, and orders goroutines.
 func (l Local) Test(ctx context.Context, t testrun.Tests) (testrun.Record, error) {
 	t.Reach = t.Without == nil && !t.Race
-	t.Budget = cmp.Or(t.Budget, slowBudget)
+	t.By, t.Limits = order.Experiment, cmp.Or(t.Limits, slowBudget)
 	r, err := l.tests().Test(ctx, t)
 	if err != nil {
 		return testrun.Record{}, err

@@ -32,10 +32,9 @@ type Violated struct {
 // The limits for the tests without a statement. They are used for fast tests, which need much less, unless they
 // never end.
 const (
-	violationBudget = "real=1s,events=50000" // of each run
-	violationTime   = 5 * time.Second        // of all together
-	busyTime        = 15 * time.Second       // the same if the machine is busy
-	busyUse         = violationTime / 2      // with less processor time than this in the usual time
+	violationTime = 5 * time.Second   // of all together
+	busyTime      = 15 * time.Second  // the same if the machine is busy
+	busyUse       = violationTime / 2 // with less processor time than this in the usual time
 )
 
 // Violations leaves a statement out, and runs the tests that depend on it and cost at most this processor time. The
@@ -86,7 +85,7 @@ func (e *Engine) fast(number int, cost time.Duration) []string {
 
 // violate runs tests without a statement, also after violations.
 func (e *Engine) violate(ctx context.Context, without int, tests []string) (testrun.Record, error) {
-	t := testrun.Tests{Tests: tests, Without: []int{without}, All: true, Budget: violationBudget, Limit: violationTime}
+	t := testrun.Tests{Tests: tests, Without: []int{without}, All: true, Limits: budget, Limit: violationTime}
 	r, err := e.Runner.Test(ctx, t)
 	if err == nil && r.Slow && r.Used < busyUse && ctx.Err() == nil {
 		t.Limit = busyTime

@@ -19,9 +19,10 @@ import (
 
 	"distlabs/labrpc/cmd/internal/lab"
 	"distlabs/labrpc/cmd/internal/terminal"
-	"distlabs/labrpc/internal/flood"
+	"distlabs/labrpc/course"
 	"distlabs/labrpc/internal/overlay"
 	"distlabs/labrpc/internal/precheck"
+	"distlabs/labrpc/order"
 	"distlabs/labrpc/source"
 	"distlabs/labrpc/tool/computer"
 	"distlabs/labrpc/tool/testrun"
@@ -119,7 +120,7 @@ func (b *Builder) Compile(ctx context.Context, l lab.Lab, o Options) (*Suite, er
 	}
 	listed := testrun.Binary{Path: s.Binary.Path, Dir: dir}
 	s.Binary.Env = append(s.Binary.Env, precheck.Environment(dir)...)
-	s.Binary.Env = append(s.Binary.Env, flood.Variable+"=1", testrun.Processors(s.Race))
+	s.Binary.Env = append(s.Binary.Env, order.Order{Floods: true, Processors: course.Processors(s.Race)}.Env()...)
 	if s.Tests, err = listed.List(ctx); err != nil {
 		if failed := s.checkDetector(ctx); failed != nil {
 			return nil, failed

@@ -1,9 +1,7 @@
 package racy
 
 import (
-	"flag"
 	"fmt"
-	"os"
 	"sync"
 	"testing"
 	"time"
@@ -14,20 +12,6 @@ import (
 	"distlabs/labrpc/simtest"
 	"distlabs/labrpc/trace"
 )
-
-// seeds runs test with the seeds in RACETEST_SEEDS. The value "0 60" means 60 seeds
-// from 0. Without the variable it uses the seed of the flag.
-func seeds(t *testing.T, test func(t *testing.T)) {
-	var first, count int
-	if _, err := fmt.Sscan(os.Getenv("RACETEST_SEEDS"), &first, &count); err != nil {
-		test(t)
-		return
-	}
-	for seed := first; seed < first+count; seed++ {
-		require.NoError(t, flag.Set("sim.seed", fmt.Sprint(seed)))
-		t.Run(fmt.Sprint(seed), test)
-	}
-}
 
 // saw is a checker that reads every event completely.
 type saw struct{ kinds map[trace.Kind]int }
@@ -212,26 +196,24 @@ type clumsy struct{}
 
 func (clumsy) Panic(args *voteArgs, reply *voteReply) { panic(fmt.Sprint("no ", args)) }
 
-func TestCleanMembers(t *testing.T) { seeds(t, func(t *testing.T) { busy(t, byEnv) }) }
-func TestCleanClassic(t *testing.T) { seeds(t, classic) }
-func TestCleanMisuse(t *testing.T)  { seeds(t, misuse) }
+func TestCleanMembers(t *testing.T) { busy(t, byEnv) }
+func TestCleanClassic(t *testing.T) { classic(t) }
+func TestCleanMisuse(t *testing.T)  { misuse(t) }
 
 // A goroutine that remains after a run has used the same random numbers as the next
 // run.
 func TestCleanChance(t *testing.T) {
-	seeds(t, func(t *testing.T) {
-		simtest.Run(t, simtest.Options{Nodes: 2, RealTime: true}, func(w *simtest.World) {
-			for id := range labrpc.NodeID(2) {
-				w.Net().Start(id, func(env *labrpc.Env) {
-					go func() {
-						byCryptoRand.chance(env, 5)
-						byGlobalRand.chance(env, 5)
-						<-make(chan int)
-					}()
-				})
-			}
-			w.Sleep(10 * ms)
-		})
+	simtest.Run(t, simtest.Options{Nodes: 2, RealTime: true}, func(w *simtest.World) {
+		for id := range labrpc.NodeID(2) {
+			w.Net().Start(id, func(env *labrpc.Env) {
+				go func() {
+					byCryptoRand.chance(env, 5)
+					byGlobalRand.chance(env, 5)
+					<-make(chan int)
+				}()
+			})
+		}
+		w.Sleep(10 * ms)
 	})
 }
 
