@@ -45,6 +45,9 @@ reason and the deduction.
 
 // Run grades the student with the corrected files, and writes the report again.
 func (k *correctCommand) Run(ctx context.Context, program *Program, course *runner.Course) error {
+	if err := checkPlaceholder(k.Reason); err != nil {
+		return err
+	}
 	switch {
 	case !k.Undo && len(k.Files) == 0:
 		return errors.New("specify the corrected files, or use -undo")

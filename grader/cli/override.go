@@ -52,6 +52,9 @@ If you pass only -roster, the command reads the new worksheet or gradebook and r
 
 // Run stores the decision, writes the report again, and prints the new points.
 func (o *overrideCommand) Run(ctx context.Context, course *runner.Course) error {
+	if err := checkPlaceholder(o.Reason); err != nil {
+		return err
+	}
 	o.isForAll = o.Student == record.Everybody
 	if o.Student == record.NamedEverybody {
 		o.Student = record.Everybody
@@ -367,6 +370,15 @@ func worthInPart(lab *marks.Lab, test string) string {
 }
 
 var errNoReason = errors.New("the reason is missing: add -reason (the student will see it)")
+
+// checkPlaceholder returns an error if a reason was pasted from one of our pages or messages without being filled in.
+func checkPlaceholder(reason string) error {
+	reason = strings.TrimSpace(reason)
+	if words := strings.Trim(reason, `.…"'“” `); reason != "" && (words == "" || words == "REASON" || words == "TEXT") {
+		return fmt.Errorf("-reason %q is only a placeholder: replace it with your reason (the student will see it)", reason)
+	}
+	return nil
+}
 
 // printEffectOnAll prints how many totals an override for everybody has changed, and the students whose own override
 // takes precedence.

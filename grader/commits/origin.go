@@ -97,7 +97,7 @@ func (t timeline) bounds(isSame func(a, b *Node) bool) map[string]Bound {
 			b, isUnchanged := known[parent], isSame(t.nodes[parent], &n)
 			if b.Why == "" && (i > 0 || !isUnchanged) {
 				b.Kind = Merged
-				b.Why = fmt.Sprintf("commit %s merges work of %s", n.Short(), format.Time(b.At.UTC()))
+				b.Why = fmt.Sprintf("commit %s merges work of %s", n.Short(), format.Time(b.At))
 			}
 			all = append(all, b)
 			if isUnchanged {
@@ -107,7 +107,7 @@ func (t timeline) bounds(isSame func(a, b *Node) bool) map[string]Bound {
 		own := Bound{At: n.WrittenAt}
 		if n.AuthoredAt.Before(n.At) {
 			own.Kind = Redated
-			own.Why = fmt.Sprintf("the author's date of commit %s is %s", n.Short(), format.Time(n.AuthoredAt.UTC()))
+			own.Why = fmt.Sprintf("the author's date of commit %s is %s", n.Short(), format.Time(n.AuthoredAt))
 		}
 		switch {
 		case n.IsCut:

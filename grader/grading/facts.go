@@ -51,12 +51,13 @@ func (k *State) storedFacts(lab *marks.Lab, past review.Past, grades []*marks.Gr
 
 // facts completes the facts from the report's folder and the clock.
 func (k *State) facts(lab *marks.Lab, past review.Past, now record.Update, grades []*marks.Grade) (f review.Facts, err error) {
-	disclosure := report.Disclosure{Lab: lab, Early: !k.Over, HidesSeeds: k.HidesSeeds || now.Record.IsOpenAt(lab.Late, k.When)}
+	disclosure := report.Disclosure{Lab: lab, Early: !k.Over, HidesSeeds: k.HidesSeeds || now.Record.IsOpenAt(lab, k.When)}
 	f = review.Facts{
 		Past:             past,
 		Now:              now,
 		Lab:              lab,
 		Grades:           grades,
+		Budget:           k.Settings.Budget(),
 		At:               time.Now(), // a grading can take hours, and its upload exists only from now on
 		GradedAt:         k.When,
 		CollectedAt:      k.CollectedAt,

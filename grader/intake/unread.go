@@ -158,7 +158,7 @@ func (s *search) inOtherVersions() (found []finding) {
 			}
 		} else if (isUnreadable || err != nil) && s.couldHideWork(v.file) || s.couldCount(c) || s.isCommit && s.mayBeCommittedLater(c) {
 			if work.isMisplaced && s.isCommit && !t.changedAt(v.name).IsZero() { // the staff must decide whether it was late
-				work.why += " and was committed on " + format.Time(t.changedAt(v.name).UTC())
+				work.why += " and was committed on " + format.Time(t.changedAt(v.name).In(s.source.Deadline.Location()))
 			}
 			found = append(found, work)
 		}

@@ -61,12 +61,19 @@ func (b Balance) After(used int) Span { return b.Before.Minus(b.Shared.Max(Exact
 type DaysLeft struct {
 	Student string `json:"student"`
 	Span
+
+	Budget     int  `json:"budget,omitempty"`   // the free days for the whole term; 0 in old reports
+	IsOutdated bool `json:"outdated,omitempty"` // the grading assumed other days than are now available, so Span is wrong
 }
 
 // DescribeDaysLeft returns a sentence about [Grade.DaysLeft], or "" if the course has no free days.
 func (g *Grade) DescribeDaysLeft() string {
 	var all []string
 	for _, left := range g.DaysLeft {
+		if left.IsOutdated {
+			return "The free days that are available for this deadline have changed since this grading. The staff will " +
+				"grade the work again, which settles the late penalty and the days that are left."
+		}
 		if left.IsExact() {
 			all = append(all, fmt.Sprintf("%s has %d", left.Student, left.Most))
 		} else {

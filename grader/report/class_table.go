@@ -84,6 +84,7 @@ type status struct {
 const (
 	statusAbsent     = "absent"
 	statusOverridden = "by-hand"
+	statusExtension  = "extension"
 	statusNotFinal   = "not-final"
 	statusUnclear    = "unclear"
 	statusUnmatched  = "unmatched"
@@ -97,6 +98,7 @@ var statuses = []status{
 	{name: "withheld", label: "points withheld", has: func(g *marks.Grade) bool { return g.Withheld > 0 }},
 	{name: statusNotFinal, label: "held"},
 	{name: "late", label: "late", has: marks.IsLate},
+	{name: statusExtension, label: "has an extension"},
 	{name: "corrected", label: "corrected", has: func(g *marks.Grade) bool { return g.Corrected != nil }},
 	{name: statusOverridden, label: "decided by hand", has: func(g *marks.Grade) bool { return g.OverriddenTests() > 0 }},
 	{name: statusUnclear, label: "ambiguous submission"},
@@ -123,6 +125,10 @@ func newStudentTable(v *classView) *studentTable {
 			row.addCell(unknown, marks.Pass)
 			row.setFreeDays(authors[record.Key(g)])
 		}
+		row.Words = otherNames(g, authors[record.Key(g)]...)
+		if v.hasExtension(authors[record.Key(g)]...) {
+			t.choose(row, byStatus, statusExtension)
+		}
 		if g.Provisional && v.Outcome.HasStudent(g) { // otherwise the held grade has its own row
 			t.choose(row, byStatus, statusNotFinal)
 		}
@@ -137,7 +143,11 @@ func newStudentTable(v *classView) *studentTable {
 	for _, s := range v.Outcome.Students {
 		if !record.Submitted(s.Result) {
 			row := t.rowWithout(s.Result)
+			row.Words = otherNames(s.Result, s)
 			row.setFreeDays([]*review.Student{s})
+			if v.hasExtension(s) {
+				t.choose(row, byStatus, statusExtension)
+			}
 			t.Rows = append(t.Rows, row)
 		}
 	}
@@ -210,7 +220,6 @@ func (t *studentTable) rowOf(lab *marks.Lab, g *marks.Grade) *studentRow {
 	row := &studentRow{
 		Name:     format.Plain(record.NameOf(g)),
 		Slug:     g.Slug,
-		Words:    otherNames(g),
 		Keys:     []int{pointsKey(g)},
 		Has:      make(map[string][]int),
 		Grade:    g,
@@ -410,10 +419,14 @@ func numberOn(g *marks.Grade, on marks.Base) int {
 	return g.Points
 }
 
-// otherNames returns the name of a submission and the identifiers of its students.
-func otherNames(g *marks.Grade) string {
+// otherNames returns the name of a result and the identifiers of its students.
+func otherNames(g *marks.Grade, students ...*review.Student) string {
 	names := []string{g.Student, g.Slug}
-	for _, p := range slices.Concat(g.People, g.Roster) {
+	known := slices.Concat(g.People, g.Roster)
+	for _, s := range students {
+		known = append(known, s.Recorded.Identity())
+	}
+	for _, p := range known {
 		names = append(names, p.Name, p.Number, p.Login, p.Email)
 	}
 	slices.Sort(names)

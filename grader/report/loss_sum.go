@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"distlabs/grader/internal/format"
 	"distlabs/grader/marks"
@@ -20,9 +21,12 @@ type sumRow struct {
 
 // A sumNote explains a row.
 type sumNote struct {
-	Text      string
-	Test      string // the test that Text is about, or ""
-	Signature string // who decided and when; "" in a student's copy
+	Text string // only a mark's comment has line breaks
+	Test string // the test that Text is about, or ""
+
+	// By and When say who decided and when. They are empty in a student's copy.
+	By   string
+	When time.Time
 }
 
 // Number returns the row's points. An adjustment has a sign.
@@ -73,7 +77,7 @@ var adjustmentRows = map[marks.AdjustmentKind]func(*marks.Grade, marks.Adjustmen
 		for _, part := range g.Parts {
 			for _, t := range part.Tests {
 				if o := t.Overridden; o != nil {
-					row.Notes = append(row.Notes, sumNote{Text: staffDecision(part, t), Test: t.Test, Signature: signature(o.By, o.When)})
+					row.Notes = append(row.Notes, sumNote{Text: staffDecision(part, t), Test: t.Test, By: o.By, When: o.When})
 				}
 			}
 		}
@@ -168,7 +172,7 @@ func writeSum(g *marks.Grade, p printer) {
 		}
 		p("%6s  %s", row.Number(), row.Label)
 		for _, note := range row.Notes {
-			p.lines("          ", strings.TrimPrefix(note.Test+": "+note.Text, ": "))
+			p.lines("          ", strings.Split(strings.TrimPrefix(note.Test+": "+note.Text, ": "), "\n")...)
 		}
 	}
 }

@@ -19,7 +19,7 @@ type Disclosure struct {
 	Early  bool            // the deadline has not passed
 	Public map[string]bool // the names of the public tests
 
-	HidesSeeds bool // somebody can still submit
+	HidesSeeds bool // somebody can still submit work that earns points
 
 	Tests map[string]marks.TestSource // by name, for describing hidden tests; may be nil
 }

@@ -25,10 +25,11 @@ var studentsFields = map[string]string{
 		Generated Origin`,
 	"Grade": `Schema Lab Student Points Max Withheld Provisional Unread Files StandIns Deleted Stubs AllStubs LeftOut
 		Refusals Rejection Broken Warnings Parts Real On Base Counts Other Hidden Group Roster Lateness
-		Corrected Source Mix Sandbox Harness Go SubmittedHarness Exported Commit Choice Slug Code Marks DaysLeft`,
+		Corrected Source Mix Sandbox Harness Go SubmittedHarness Exported Commit Choice Slug Code Marks DaysLeft
+		HidesSeeds`,
 	"Lateness":   `HandedIn Deadline Late Closed Cost Points Says Allowed Free IsUncovered`,
 	"Mark":       `Name Points Max Bonus Comment IsPending`,
-	"DaysLeft":   `Student Span`,
+	"DaysLeft":   `Student Span Budget IsOutdated`,
 	"Span":       `Least Most`,
 	"LeftOut":    `Path Why`,
 	"Note":       `Rule Text`,

@@ -22,10 +22,13 @@ func writeMarkdown(w io.Writer, g *marks.Grade) error {
 	p("| Part | Points | Tests passed |")
 	p("|---|--:|--:|")
 	for _, part := range g.Parts {
-		passed := 0
+		passed, counted := 0, 0
 		for _, t := range part.Tests {
-			if t.Counted() == marks.Pass {
+			if t.Counted() == marks.Pass && !isCredited(t) {
 				passed++
+			}
+			if !t.LeftOut() {
+				counted++
 			}
 		}
 		bonus := ""
@@ -33,7 +36,7 @@ func writeMarkdown(w io.Writer, g *marks.Grade) error {
 			bonus = " (bonus)"
 		}
 		p("| %s, %s%s | %d / %d%s | %d / %d |",
-			part.Name, part.Title, bonus, part.Points, part.Max, skippedLabel(g, part), passed, len(part.Tests))
+			part.Name, part.Title, bonus, part.Points, part.Max, skippedLabel(g, part), passed, counted)
 	}
 	for _, m := range g.Marks {
 		p("| %s, %s | %d / %d | |", m.Name, m.Score().Title, m.Points, m.Max)

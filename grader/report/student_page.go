@@ -25,6 +25,8 @@ type gradePage struct {
 	Formats []gradeFormat
 	Handout string // the address of the handout, or ""
 
+	IsBefore bool // a correction has replaced the result
+
 	folder   string           // the folder that contains the page
 	program  *program         // the student's code; nil on the page for the student
 	embedDir string           // the folder of the diagrams that the page embeds; "" if it links to them
@@ -53,7 +55,7 @@ func (p *gradePage) Diagram() *diagram {
 	var failures []failure
 	for _, x := range explain(p.Grade) {
 		if x.kind == lostToFailure {
-			failures = append(failures, x.failures...)
+			failures = append(failures, x.shown...)
 		}
 	}
 	var first *diagram
@@ -174,7 +176,7 @@ func (v testView) Decision() string { return staffDecision(v.Part, v.TestScore) 
 // Override returns the command that gives the test all its points. It is "" on a student's page, for a result that does
 // not count, and if the test has earned all points.
 func (v testView) Override() string {
-	if !v.Page.Staff || v.Prefix != "" || v.Points >= v.Max {
+	if !v.Page.Staff || v.Page.IsBefore || v.Prefix != "" || v.Points >= v.Max {
 		return ""
 	}
 	return review.Commands{Out: v.Page.Report.Out}.OverrideTest(v.Page.Grade, v.Test, strconv.Itoa(v.Max))
@@ -199,6 +201,9 @@ func (v testView) isExcused() bool { return v.Verdict == marks.Pass || v.LeftOut
 
 // IsCredited reports whether the test has its full points only because the staff awarded them.
 func (v testView) IsCredited() bool { return isCredited(v.TestScore) }
+
+// IsDropped reports whether the staff have decided that the test counts for nobody.
+func (v testView) IsDropped() bool { return v.LeftOut() }
 
 // first returns the tests that come first. Tests that failed for the same reason are adjacent.
 func (v gradeView) first() (tests []testView) {
@@ -254,6 +259,8 @@ func outcomeOf(t marks.TestScore) string {
 	switch {
 	case t.Undisclosed:
 		return "hidden until the deadline"
+	case t.LeftOut():
+		return "dropped by the staff"
 	case isCredited(t):
 		return "credited by the staff"
 	case t.PassedWithRace():
@@ -266,6 +273,8 @@ func outcomeOf(t marks.TestScore) string {
 		return "without a verdict"
 	case t.Runs == 0:
 		return "not run"
+	case t.Verdict == marks.Skipped:
+		return "not finished"
 	}
 	return "failed"
 }

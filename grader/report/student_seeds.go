@@ -6,11 +6,15 @@ import (
 	"slices"
 	"strings"
 
+	"distlabs/grader/internal/calendar"
 	"distlabs/grader/marks"
 )
 
 // The graded seeds are the same for everybody. A student who knew them could prepare for the graded runs, so no student
-// gets them while anybody can still submit.
+// gets them while anybody can still submit work that earns points.
+
+// seedsNotice tells a student why a report has no seeds.
+const seedsNotice = "The seeds of the graded runs are withheld for now, because work that is submitted later can still earn points."
 
 var (
 	replayAdvice = regexp.MustCompile(` ?One of your tests reproduces this run: (?:[^"\\]|\\[^n"])*`)
@@ -50,8 +54,27 @@ func (d *Disclosure) hideSeeds(shown, g *marks.Grade) {
 	names := d.SharedFiles(g)
 	for _, e := range shown.AllEvidence() {
 		_ = e.MapFiles(func(name string) (string, error) { return names[name], nil })
+		shown.HidesSeeds = true
 		e.Seeds = nil
 		e.Again = ""
 		e.Detail = slices.DeleteFunc(e.Detail, func(line string) bool { return line == "" })
 	}
+}
+
+// WithheldSeeds tells the staff why the students' pages have no seeds, and what releases them. It is "" if they have them.
+func (v *classView) WithheldSeeds() string {
+	r := v.Report
+	if !r.Policy().HidesSeeds || len(r.Lab.Parts) == 0 {
+		return ""
+	}
+	const withheld = "The graded seeds are withheld from the students' reports, because "
+	switch until := v.Outcome.Record.EarnsUntil(r.Lab); {
+	case !until.Before(calendar.Unlimited):
+		return withheld + `late work can always earn points. To release them, add a closing time to the late rule in ` +
+			`course.yaml, such as "until: 7 days", and grade again once it has passed.`
+	case r.When.Before(until):
+		return withheld + "work can still earn points until " + r.Time(until) + ". To release them, grade again after that time."
+	}
+	return withheld + "a student's deadline is unknown or unconfirmed. To release them, settle that deadline, and grade " +
+		"again after its closing time."
 }

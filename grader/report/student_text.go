@@ -35,17 +35,24 @@ func (p printer) lines(indent string, lines ...string) {
 
 // paragraph prints an empty line, followed by wrapped text.
 func (p printer) paragraph(indent, text string) {
-	const width = 100
 	p("")
-	line := ""
-	for word := range strings.FieldsSeq(text) {
-		if line != "" && len(indent+line+word) >= width {
-			p.lines(indent, line)
-			line = ""
+	p.wrapped(indent, text)
+}
+
+// wrapped is like lines, but wraps each line.
+func (p printer) wrapped(indent string, texts ...string) {
+	const width = 100
+	for _, text := range texts {
+		line := ""
+		for word := range strings.FieldsSeq(text) {
+			if line != "" && len(indent+line+word) >= width {
+				p.lines(indent, line)
+				line = ""
+			}
+			line = strings.TrimPrefix(line+" "+word, " ")
 		}
-		line = strings.TrimPrefix(line+" "+word, " ")
+		p.lines(indent, line)
 	}
-	p.lines(indent, line)
 }
 
 // WriteText writes a result as text for a terminal or an e-mail.
@@ -124,7 +131,12 @@ func writeExplanation(x *explanation, p printer) {
 		}
 	}
 	for _, text := range x.Remarks {
-		p.paragraph("  ", text)
+		if x.HasComments() {
+			p("")
+			p.wrapped("  ", strings.Split(text, "\n")...)
+		} else {
+			p.paragraph("  ", text)
+		}
 	}
 	if x.Rule != "" {
 		p.paragraph("  ", x.TestsLabel()+" "+list(x.Tests, mostTests))
@@ -265,7 +277,11 @@ func writeParts(g *marks.Grade, p printer) {
 			if g.Unwritten(part) {
 				t.Evidence = nil
 			}
-			p("  %-7s %s %s%s%s", t.Counted(), points, t.Test, passedRuns(t), briefFailures(g, t))
+			verdict := t.Counted().String()
+			if t.LeftOut() {
+				verdict = "dropped"
+			}
+			p("  %-7s %s %s%s%s", verdict, points, t.Test, passedRuns(t), briefFailures(g, t))
 			if t.Policy != (marks.Policy{}).String() {
 				p("      This test earns %s.", t.Policy)
 			}

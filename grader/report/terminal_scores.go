@@ -90,8 +90,12 @@ func causeRows(g *marks.Grade) (rows []string) {
 		add("", "submitted after the closing time")
 	} else if free := g.Charge().Free; free > 0 {
 		add("", "used "+format.Counted(free, "free day"))
-	} else if marks.IsLate(g) && g.Lateness.Points == 0 {
+	} else if marks.IsLate(g) && marks.Untimed(g) {
+		add("", "submitted late, at an unknown time")
+	} else if marks.IsLate(g) && g.Lateness.Cost == 0 && !g.Provisional {
 		add("", "submitted late, with no penalty")
+	} else if marks.IsLate(g) && g.Lateness.Points == 0 {
+		add("", "submitted late")
 	}
 	if skipped := skippedBonus(g); skipped != "" {
 		add("", "("+skipped+")")

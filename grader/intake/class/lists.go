@@ -115,10 +115,10 @@ func (c *Class) hasUnconfirmedDeadline() bool {
 	return false
 }
 
-// AcceptsWork reports whether anybody's deadline may still allow a submission at a time.
+// AcceptsWork reports whether anybody may still earn points by submitting at a time.
 func (c *Class) AcceptsWork(now time.Time) bool {
 	for _, d := range c.deadlines {
-		if d.Unconfirmed || d.Open != "" || now.Before(c.Lab.Late.Closing(d.At)) {
+		if d.Unconfirmed || d.Open != "" || now.Before(c.Lab.EarnsUntil(d.At)) {
 			return true
 		}
 	}

@@ -72,7 +72,8 @@ func (e *Entry) withMarkedFiles(facts Facts) Facts {
 		if m.IsPending || facts.Files == "" {
 			continue
 		}
-		now := Marked{Mark: fmt.Sprintf("%.8x", sha256.Sum256(fmt.Appendln(nil, m.Points, m.Comment))), Files: facts.Files}
+		words := strings.Join(strings.Fields(m.Comment), " ") // other line breaks don't make a new mark
+		now := Marked{Mark: fmt.Sprintf("%.8x", sha256.Sum256(fmt.Appendln(nil, m.Points, words))), Files: facts.Files}
 		switch was := facts.Marked[m.Name]; {
 		case was.Mark != now.Mark && facts.Marked == nil:
 			facts.Marked = map[string]Marked{m.Name: now}

@@ -69,7 +69,7 @@ var (
 // markIn returns the mark in a row.
 func markIn(line sheet.Line, at columns, most int) Mark {
 	cell := line.Cell(at.points)
-	comment := strings.Join(strings.Fields(line.Cell(at.comment)), " ")
+	comment := tidyComment(line.Cell(at.comment))
 	switch {
 	case cell == "":
 		return Mark{Comment: comment}
@@ -88,6 +88,15 @@ func markIn(line sheet.Line, at columns, most int) Mark {
 		}
 	}
 	return Mark{Problem: fmt.Sprintf("%.40q is not a number from 0 to %d", cell, most)}
+}
+
+// tidyComment removes the surplus spaces from a comment, but keeps its line breaks.
+func tidyComment(cell string) string {
+	lines := strings.Split(strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(cell), "\n")
+	for i, line := range lines {
+		lines[i] = strings.Join(strings.Fields(line), " ")
+	}
+	return strings.Join(lines, "\n")
 }
 
 // hasSlipped reports whether a row's cells may not line up with the headings, as when 7,5 was typed without quotation

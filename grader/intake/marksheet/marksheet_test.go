@@ -38,7 +38,7 @@ func TestSheetsAsPeopleSaveThem(t *testing.T) {
 		utf16,
 		"\ufeffMarks, autumn term;;;\r\n" + strings.NewReplacer(",", ";", "\n", "\r\n").Replace(clean),
 		strings.Replace(clean, "style1,style1 comment", "Style 1 (/10),Style 1 Comments", 1),
-		strings.Replace(clean, "8,Clear but long.", "8 / 10,\"Clear\n  but long.\"", 1),
+		strings.Replace(clean, "8,Clear but long.", "8 / 10,\"Clear   but long.\"", 1),
 		strings.Replace(clean, "8,", "8.0,", 1) + "cleo,,,\n",
 	} {
 		c, err := read(t, text)
@@ -47,6 +47,12 @@ func TestSheetsAsPeopleSaveThem(t *testing.T) {
 		c.Marks[0].Where, c.Marks[1].Where = "", ""
 		require.Equal(t, []Mark{{IsGiven: true, Points: 8, Comment: "Clear but long."}, {IsGiven: true}}, c.Marks, text)
 	}
+}
+
+func TestACommentKeepsItsLineBreaks(t *testing.T) {
+	c, err := read(t, "login,style1,style1 comment\r\nada,8,\"Two  things: \r\n\r\n- names\r- locks\n\"\r\n")
+	require.NoError(t, err)
+	require.Equal(t, "Two things:\n\n- names\n- locks", c.Marks[0].Comment)
 }
 
 func TestAnUnclearMarkIsNeverANumber(t *testing.T) {

@@ -22,13 +22,16 @@ type Closings []Closing
 
 // Closings returns the closing time of each student with a deadline, and of each extension that hasn't been matched to a
 // student. r may be nil.
-func (r *Record) Closings(late marks.Late) (all Closings) {
+func (r *Record) Closings(late marks.Late) Closings { return r.closings(late.Closing) }
+
+// closings is like [Record.Closings], with a function that turns a deadline into a closing time.
+func (r *Record) closings(closing func(deadline time.Time) time.Time) (all Closings) {
 	if r == nil {
 		return nil
 	}
 	add := func(student string, deadline time.Time) {
 		if !deadline.IsZero() && deadline.Before(calendar.Unlimited) {
-			all = append(all, Closing{student, late.Closing(deadline)})
+			all = append(all, Closing{student, closing(deadline)})
 		}
 	}
 	for _, s := range r.Students {
@@ -59,7 +62,16 @@ func (all Closings) OpenAt(now time.Time) string {
 	return text
 }
 
-// IsOpenAt reports whether anybody could still submit at a time. It is false for the zero time.
-func (r *Record) IsOpenAt(late marks.Late, at time.Time) bool {
-	return !at.IsZero() && r.Closings(late).OpenAt(at) != ""
+// EarnsUntil returns the latest [marks.Lab.EarnsUntil] in the class, or zero if no deadline is known.
+func (r *Record) EarnsUntil(lab *marks.Lab) time.Time {
+	all := r.closings(lab.EarnsUntil)
+	if all == nil {
+		return time.Time{}
+	}
+	return all[len(all)-1].At
+}
+
+// IsOpenAt reports whether anybody could still earn points by submitting at a time. It is false for the zero time.
+func (r *Record) IsOpenAt(lab *marks.Lab, at time.Time) bool {
+	return !at.IsZero() && at.Before(r.EarnsUntil(lab))
 }

@@ -1,0 +1,54 @@
+package report
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"distlabs/grader/internal/format"
+	"distlabs/grader/marks"
+)
+
+// A stored time has lost the name of its zone, and the staff may be anywhere. So every page converts its times to the
+// course's zone.
+
+func (r *Report) zone() *time.Location { return cmp.Or(r.Zone, time.Local) }
+
+// Time formats a time in the course's zone.
+func (r *Report) Time(at time.Time) string { return format.Time(at.In(r.zone())) }
+
+// Signature returns a phrase such as "by ada on 2026-11-30 22:10 UTC". It leaves out what isn't known.
+func (r *Report) Signature(by string, when time.Time) string {
+	text := ""
+	if by != "" {
+		text = "by " + by
+	}
+	if !when.IsZero() {
+		text += " on " + r.Time(when)
+	}
+	return strings.TrimSpace(text)
+}
+
+// inZone returns a result whose commits have their times in the course's zone. It doesn't change g.
+func (r *Report) inZone(g *marks.Grade) *marks.Grade {
+	if g.Choice == nil || r.Zone == nil {
+		return g
+	}
+	g = g.Clone()
+	c := g.Choice
+	c.Doubts = slices.Clone(c.Doubts)
+	times := []*time.Time{&c.ClosesAt, &c.Newer.At}
+	for i := range c.Candidates {
+		times = append(times, &c.Candidates[i].Commit.At, &c.Candidates[i].SeenAt)
+	}
+	for i := range c.Doubts {
+		times = append(times, &c.Doubts[i].Date, &c.Doubts[i].OthersAt)
+	}
+	for _, at := range times {
+		if !at.IsZero() {
+			*at = at.In(r.Zone)
+		}
+	}
+	return g
+}
