@@ -273,9 +273,10 @@ func TestTopicsOfAllParts(t *testing.T) {
 				continue
 			}
 			require.NotNil(t, topics[part.Name], "add a question about %s to solutions/%s/interview.md", part.Name, lab.Dir)
-			name := topics[part.Name].Test
-			inPart := slices.ContainsFunc(part.Tests, func(test marks.Test) bool { return test.Name == name })
-			require.True(t, inPart, "solutions/%s/interview.md names %s, which is not in %s", lab.Dir, name, part.Name)
+			for _, topic := range topics[part.Name] {
+				inPart := slices.ContainsFunc(part.Tests, func(test marks.Test) bool { return test.Name == topic.Test })
+				require.True(t, inPart, "solutions/%s/interview.md names %s, which is not in %s", lab.Dir, topic.Test, part.Name)
+			}
 			delete(topics, part.Name)
 		}
 		require.Empty(t, topics, "solutions/%s/interview.md has questions about unknown parts", lab.Dir)

@@ -27,10 +27,10 @@ import (
 type Class struct {
 	Course   *runner.Course
 	Lab      *marks.Lab
-	Public   map[string]bool   // the names of the public tests
-	Topics   map[string]*Topic // the questions, by part
-	Jobs     int               // the number of submissions that are searched at the same time
-	Scratch  string            // an absolute path; the caller removes the folder
+	Public   map[string]bool     // the names of the public tests
+	Topics   map[string][]*Topic // the questions, by part
+	Jobs     int                 // the number of submissions that are searched at the same time
+	Scratch  string              // an absolute path; the caller removes the folder
 	Progress format.Progress
 
 	given map[string]bool // the lines of the stubs, trimmed
@@ -159,7 +159,7 @@ func (c *Class) ask(ctx context.Context, s *search, sheet *Sheet) error {
 			sheet.Notes = append(sheet.Notes, note)
 			continue
 		}
-		topic := c.Topics[part.Name]
+		topic := topicFor(sheet.Student, c.Topics[part.Name])
 		q, err := s.question(ctx, part, public, topic)
 		switch {
 		case err != nil:

@@ -5,8 +5,8 @@
 //	sheets, err := class.Sheets(ctx, sources)
 //	err = (&interview.Pages{Lab: lab, Sheets: sheets}).Write(dir)
 //
-// The staff writes one question for each part of a lab, with the answers. All students whose program passes
-// the part are asked the same question, and each answers it for their own program. For the examiner,
+// The staff write one or more questions for each part of a lab, with the answers. A student whose program passes
+// the part is asked one of them, and answers it for their own program. For the examiner,
 // experiments find the lines that the question is about: a test violates the rule without them.
 //
 //	topics.go    reads the staff's questions

@@ -19,9 +19,10 @@ import (
 var files embed.FS
 
 var pages = template.Must(template.New("interview").Funcs(template.FuncMap{
-	"line": line,
-	"slug": format.Slug,
-	"inc":  func(i int) int { return i + 1 },
+	"line":  line,
+	"plain": format.Plain,
+	"slug":  format.Slug,
+	"inc":   func(i int) int { return i + 1 },
 	"style": func() (template.CSS, error) {
 		common, err := report.Style()
 		own, err2 := files.ReadFile("interview.css")
@@ -30,6 +31,7 @@ var pages = template.Must(template.New("interview").Funcs(template.FuncMap{
 }).ParseFS(files, "interview.html"))
 
 // line returns a text of a submission as one line of a page: without control characters, and not too long for paper.
+// The staff's questions and answers are never shortened.
 func line(text string) string {
 	const most = 400
 	if r := []rune(text); len(r) > most {

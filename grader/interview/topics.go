@@ -1,6 +1,8 @@
 package interview
 
 import (
+	"crypto/sha256"
+	"encoding/binary"
 	"fmt"
 	"os"
 	"regexp"
@@ -30,7 +32,7 @@ const (
 	without   = "**Without the lines:** "
 )
 
-// ReadTopics reads the questions about a lab, by part. Each part has a section:
+// ReadTopics reads the questions about a lab, by part. Each question has a section, and a part may have several:
 //
 //	## 4A: votes
 //
@@ -43,14 +45,14 @@ const (
 //	**Without the lines:** `TestLateVotesDoNotCount4A` violates `ElectionQuorum`
 //
 // If the file does not exist, ReadTopics returns no topics and no error.
-func ReadTopics(path string) (map[string]*Topic, error) {
+func ReadTopics(path string) (map[string][]*Topic, error) {
 	text, err := os.ReadFile(path)
 	if disk.Missing(err) {
 		return nil, nil
 	} else if err != nil {
 		return nil, err
 	}
-	topics := make(map[string]*Topic)
+	topics := make(map[string][]*Topic)
 	headings := topicHeading.FindAllSubmatchIndex(text, -1)
 	for i, at := range headings {
 		end := len(text)
@@ -82,7 +84,17 @@ func ReadTopics(path string) (map[string]*Topic, error) {
 			return nil, fmt.Errorf("%s, part %s needs a question, and paragraphs that begin with %q and %q",
 				path, part, strings.TrimSpace(because), strings.TrimSpace(without))
 		}
-		topics[part] = t
+		topics[part] = append(topics[part], t)
 	}
 	return topics, nil
+}
+
+// topicFor chooses one of a part's questions for a student, or returns nil if there are none. The choice depends only on
+// the name, so preparing a few students' pages again gives them the same questions.
+func topicFor(student string, topics []*Topic) *Topic {
+	if len(topics) == 0 {
+		return nil
+	}
+	sum := sha256.Sum256([]byte(student))
+	return topics[binary.BigEndian.Uint64(sum[:])%uint64(len(topics))]
 }
