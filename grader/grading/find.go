@@ -139,6 +139,7 @@ func find(course *runner.Course, lab *marks.Lab, o Options) (gr *Grading, err er
 	}
 	if balances := gr.balancesOf(gr.Class.Everyone); balances != nil {
 		gr.Class.GrantFreeDays(balances)
+		gr.keepDaysOfErasedPartners()
 	}
 	if err := gr.readMarks(); err != nil {
 		return nil, err

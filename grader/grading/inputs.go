@@ -34,8 +34,8 @@ const (
 // marksCopy returns the name of the copy of the -marks file with an index.
 func marksCopy(i int) string { return fmt.Sprintf("marks-%d.csv", i+1) }
 
-// marksCopies returns the paths of the copies of the -marks files in a report.
-func marksCopies(out string) (paths []string) {
+// MarksCopies returns the paths of the copies of the -marks files in a report.
+func MarksCopies(out string) (paths []string) {
 	for i := 0; disk.Exists(filepath.Join(out, Lists, marksCopy(i))); i++ {
 		paths = append(paths, filepath.Join(out, Lists, marksCopy(i)))
 	}
@@ -68,7 +68,7 @@ func ListCopies(out string) (paths []string) {
 			paths = append(paths, path)
 		}
 	}
-	return append(paths, marksCopies(out)...)
+	return append(paths, MarksCopies(out)...)
 }
 
 // CheckCopies returns an error if a crash has emptied the copy of a list. The extensions file may have been empty all
@@ -113,7 +113,7 @@ func (o Options) WithCopies(out string, roster bool) (_ Options, found bool) {
 		return ""
 	}
 	o.Extensions = copyOf(extensionsCopy)
-	o.Marks = marksCopies(out)
+	o.Marks = MarksCopies(out)
 	if roster {
 		o.Roster = copyOf(rosterCopy)
 		if o.Extensions != "" && sameText(o.Roster, o.Extensions) {

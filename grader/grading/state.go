@@ -109,6 +109,6 @@ func (k *State) RegradedCopies() []string {
 		if err != nil {
 			return !disk.Exists(filepath.Join(dir, StateFile))
 		}
-		return other.Lab != k.Lab || !slices.Equal(other.Parts, k.Parts) // the folder has been used again
+		return !k.IsSameAssignment(other) // the folder has been used again
 	})
 }

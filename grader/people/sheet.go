@@ -3,7 +3,6 @@ package people
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"distlabs/grader/internal/sheet"
 )
@@ -38,12 +37,8 @@ func (l *List) Sheet() (s sheet.Sheet, read func(sheet.Line) Row) {
 	second := t.secondTable()
 	s.Width = cmp.Or(second, t.width())
 	s.Variants = l.variants
-	fields := t.heads.fields
 	for _, r := range slices.Concat(t.titles, t.rows) {
-		if r.isHeadings {
-			fields = r.fields
-		}
-		line := sheet.Line{Number: r.line, Flaw: r.flaw, IsHeadings: r.isHeadings, IsTooLong: r.fields > fields}
+		line := sheet.Line{Number: r.line, Flaw: r.flaw, IsHeadings: r.isHeadings}
 		for i := range r.cells {
 			line.Cells = append(line.Cells, r.cell(i))
 		}
@@ -51,10 +46,7 @@ func (l *List) Sheet() (s sheet.Sheet, read func(sheet.Line) Row) {
 			s.Lines = append(s.Lines, sheet.Line{Number: r.line, Cells: line.Cells[second:], Flaw: sheet.OtherTable})
 			line.Cells = line.Cells[:second]
 		}
-		s.Lines = append(s.Lines, line)
-		for i, text := range strings.Split(strings.Join(r.cells, string(t.separator)), "\n")[1:] {
-			s.Lines = append(s.Lines, sheet.Line{Number: r.line + 1 + i, Cells: sheet.Split(text, t.separator), Flaw: sheet.InQuotes})
-		}
+		s.Lines = append(append(s.Lines, line), t.quotedLines(r)...)
 	}
 	slices.SortStableFunc(s.Lines, func(a, b sheet.Line) int { return cmp.Compare(a.Number, b.Number) })
 	return s, func(line sheet.Line) Row {

@@ -128,9 +128,12 @@ func (a *Assessment) addGradeByHand(s *Standing, u uploadRow) {
 	case err != nil:
 		u.reason = "the grade entered by hand is not a number"
 		s.Open = a.adviser.describe(u.question, s.Person)
+	case slices.ContainsFunc(u.grade.Marks, func(m marks.Mark) bool { return m.InCanvas && m.IsPending }):
+		s.Open = "the lab was graded by hand in Canvas, but a part with its own assignment there has no clear mark yet"
 	default:
-		most := float64(maximum(u.grade))
-		s.ByHand = new(grade * most / cmp.Or(u.today.maxGrade, a.Gradebook().Points, most, 1))
+		inColumn := u.grade.ForCanvas()
+		most, elsewhere := float64(maximum(inColumn)), float64(u.grade.Subtotal()-inColumn.Subtotal())
+		s.ByHand = new(elsewhere + grade*most/cmp.Or(u.today.maxGrade, a.Gradebook().Points, most, 1))
 		s.Note = fmt.Sprintf("graded by hand (%s), which takes precedence", u.detail)
 		s.Deducted = 0
 		s.Missing = false

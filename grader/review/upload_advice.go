@@ -90,12 +90,17 @@ func (o *Outcome) aboutCanvas() (lines []string) {
 	if book.Heading != "" {
 		lines = append(lines, fmt.Sprintf("canvas.csv: the grades go into the column %q", format.Plain(book.Heading)))
 	}
-	switch most := maximum(fromCanvas[0]); {
+	switch most := maximum(fromCanvas[0].ForCanvas()); {
 	case book.Points == 0:
-		lines = append(lines, fmt.Sprintf("canvas.csv: the assignment in Canvas must be worth %d points", o.Lab.Points()))
+		lines = append(lines, fmt.Sprintf("canvas.csv: the assignment in Canvas must be worth %d points", o.Lab.ForCanvas().Points()))
 	case book.Points != float64(most):
 		lines = append(lines, fmt.Sprintf("canvas.csv: %d points are converted to %s, the maximum for %q in Canvas",
 			most, Decimal(book.Points), format.Plain(book.Heading)))
+	}
+	for _, part := range o.Lab.Marked {
+		if part.InCanvas {
+			lines = append(lines, fmt.Sprintf("canvas.csv leaves out %s, because it has its own assignment in Canvas", part.Name))
+		}
 	}
 	if slices.ContainsFunc(fromCanvas, marks.LostPointsLate) {
 		lines = append(lines, "canvas.csv: these grades already include late penalties. "+

@@ -45,6 +45,7 @@ func moodlePoints(book *record.Gradebook, g *marks.Grade) (points, of float64) {
 // canvasPoints returns the points of a result in the scale of the assignment in Canvas. Canvas does not convert grades
 // if the staff change the points of the assignment, so of is 0.
 func canvasPoints(book *record.Gradebook, g *marks.Grade) (points, of float64) {
+	g = g.ForCanvas()
 	points = float64(g.Points)
 	if possible, most := book.Points, maximum(g); possible > 0 && most > 0 {
 		points *= possible / float64(most)

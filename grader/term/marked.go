@@ -2,7 +2,9 @@ package term
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
+	"time"
 
 	"distlabs/grader/grading"
 	"distlabs/grader/intake/marksheet"
@@ -26,28 +28,34 @@ type Marked struct {
 // Of returns a student's mark.
 func (m *Marked) Of(s *Student) marksheet.Mark { return m.marks[s] }
 
-// readMarked reads the marks for the work outside the labs. Unless the staff have named sheets, it reads the files that the
-// reports were graded with, as they are now.
-func (t *Term) readMarked(course *runner.Course, sheets marksheet.Sheets, counted []*grading.Stored, remark func(string)) (err error) {
-	work := course.Settings.MarkedWork()
-	if len(work) > 0 && sheets == nil {
-		var files []string
-		for _, s := range counted {
-			for _, file := range s.Sheets() {
-				if !slices.ContainsFunc(files, func(other string) bool { return disk.Same(file, other) }) {
-					files = append(files, locate.Short(file))
-				}
+// sheetsOf reads the files that some reports were graded with, as they are now.
+func sheetsOf(course *runner.Course, counted []*grading.Stored) (marksheet.Sheets, error) {
+	hasMarks := func(s *grading.Stored) bool { return s.Lab.Marked != nil }
+	if len(course.Settings.MarkedWork()) == 0 && !slices.ContainsFunc(counted, hasMarks) {
+		return nil, nil
+	}
+	var files []string
+	for _, s := range counted {
+		for _, file := range s.Sheets() {
+			if !slices.ContainsFunc(files, func(other string) bool { return disk.Same(file, other) }) {
+				files = append(files, locate.Short(file))
 			}
 		}
-		if sheets, err = marksheet.Open(files); err != nil {
-			return err
-		}
 	}
+	return marksheet.Open(files)
+}
+
+// readMarked reads the marks for the work outside the labs that is due.
+func (t *Term) readMarked(course *runner.Course, sheets marksheet.Sheets, now time.Time, remark func(string)) error {
 	var teams []people.Team
 	for _, s := range t.Students {
 		teams = append(teams, people.Team{Names: []string{s.Name}, People: []people.Person{s.Person}})
 	}
-	for _, w := range work {
+	for _, w := range course.Settings.MarkedWork() {
+		if w.Deadline.After(now) {
+			remark(fmt.Sprintf("left out: %s, because it isn't due yet", w.Name))
+			continue
+		}
 		column, err := sheets.Column(w.Name, w.Points, teams)
 		if err != nil {
 			return err
@@ -76,17 +84,13 @@ func holdNewMarks(changed map[string]string, students []review.Standing) (hasHel
 	return hasHeld
 }
 
-// gradeCommand returns the command that repeats a grading with the named sheets, if they have its marks.
-func (r Rosters) gradeCommand(s *grading.Stored) string {
+// renewalForMarks says how to update a report whose marks have changed.
+func renewalForMarks(s *grading.Stored, n grading.NewMarks) string {
 	o := s.Options
-	var files []string
-	for _, part := range s.Lab.Marked {
-		if column, err := r.sheets.Column(part.Name, part.Worth, nil); err == nil && column.Files != nil {
-			files = append(files, column.Files...)
-		} else {
-			files = append(files, s.Marks...)
-		}
+	o.Marks = n.Files
+	if n.IsFromOthers {
+		return "Its sheet disagrees with another report's. If its own marks are current, pass the current sheets to total " +
+			"with -marks. Otherwise, grade again: " + o.GradeCommand()
 	}
-	o.Marks = slices.Compact(slices.Sorted(slices.Values(files)))
-	return o.GradeCommand()
+	return "Grade again with the current marks: " + o.GradeCommand()
 }

@@ -37,7 +37,7 @@ func Assess(course *runner.Course, s *grading.Stored, rosters Rosters) (*Report,
 	if s.Settings.Budget() > 0 && course.Settings.Budget() > 0 {
 		past.Was.SetBalances(cmp.Or(rosters.shelf, newShelf(course)).balancesIn(s.State, lab, past.Was, rosters.named))
 	}
-	newMarks, err := s.NewMarks(past.Was, rosters.sheets)
+	newMarks, err := s.NewMarks(past.Was, rosters.sheets, rosters.termSheets)
 	if err != nil {
 		return nil, err
 	}
@@ -54,12 +54,12 @@ func Assess(course *runner.Course, s *grading.Stored, rosters Rosters) (*Report,
 	}
 	holdNewExcuses(s, stored, r.Students)
 	hasChangedSettings := holdChangedSettings(course, s, r.Students)
-	r.Renewal = holdStale(course.Settings, s.State, r.Students, facts.At)
+	r.Renewal = holdStale(isMidterm(course, facts.At), s.State, r.Students, facts.At)
 	if r.Renewal == "" && hasChangedSettings {
 		r.Renewal = renewalForSettings(course, s)
 	}
-	if holdNewMarks(newMarks, r.Students) && r.Renewal == "" {
-		r.Renewal = "Grade again with the current marks: " + rosters.gradeCommand(s)
+	if holdNewMarks(newMarks.Changed, r.Students) && r.Renewal == "" {
+		r.Renewal = renewalForMarks(s, newMarks)
 	}
 	return r, nil
 }

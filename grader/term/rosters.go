@@ -19,6 +19,7 @@ type Rosters struct {
 	gradebooks []*record.Roster // the named files that may contain this lab's grades
 	borrowed   *record.Roster   // see shareNewestGradebook; may be nil
 	sheets     marksheet.Sheets // the named files with marks
+	termSheets marksheet.Sheets // those of all reports, if no file was named
 
 	shelf *shelf   // for the free days; may be nil
 	named []string // the reports that the staff have named

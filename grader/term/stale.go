@@ -10,6 +10,7 @@ import (
 	"distlabs/grader/internal/locate"
 	"distlabs/grader/marks/settings"
 	"distlabs/grader/review"
+	"distlabs/grader/runner"
 )
 
 // midtermAge is how old a grading may be if a midterm total is to use it for a lab that is still open.
@@ -18,8 +19,8 @@ const midtermAge = 24 * time.Hour
 // holdStale holds the points that newer work or a new extension may have changed since the grading. If there are any, it
 // says how to update the report. A midterm total can't wait for every closing time, so it takes the points of a recent
 // grading with a note.
-func holdStale(course *settings.Course, s *grading.State, students []review.Standing, now time.Time) (renewal string) {
-	allowsOpen := isMidterm(course, now) && now.Sub(s.ReadAt()) < midtermAge
+func holdStale(isMidterm bool, s *grading.State, students []review.Standing, now time.Time) (renewal string) {
+	allowsOpen := isMidterm && now.Sub(s.ReadAt()) < midtermAge
 	hasNewExtension := false
 	var openUntil time.Time // the last closing time of the students who are held because they could submit
 	for i := range students {
@@ -43,7 +44,7 @@ func holdStale(course *settings.Course, s *grading.State, students []review.Stan
 	case hasNewExtension:
 		return fmt.Sprintf("If %s now belongs to another assignment, rename it. Otherwise, grade again: %s",
 			format.Plain(locate.Short(s.Extensions)), s.GradeCommand())
-	case openUntil.After(now) && !isMidterm(course, now):
+	case openUntil.After(now) && !isMidterm:
 		return fmt.Sprintf("After %s, get the latest submissions and grade again: %s", format.Time(openUntil), s.GradeCommand())
 	case !openUntil.IsZero():
 		return "Get the latest submissions and grade again: " + s.GradeCommand()
@@ -51,10 +52,17 @@ func holdStale(course *settings.Course, s *grading.State, students []review.Stan
 	return ""
 }
 
-// isMidterm reports whether the total leaves out a lab in course.yaml whose deadline hasn't passed.
-func isMidterm(course *settings.Course, now time.Time) bool {
-	return course != nil && slices.ContainsFunc(course.Labs, func(lab settings.Lab) bool {
+// isMidterm reports whether the total leaves out any required work whose deadline hasn't passed.
+func isMidterm(course *runner.Course, now time.Time) bool {
+	if course.Settings == nil {
+		return false
+	}
+	isUnweighted := func(lab settings.Lab) bool {
 		due := lab.LastDeadline()
 		return lab.Weight == 0 && (due.IsZero() || due.After(now))
-	})
+	}
+	isAhead := func(a settings.Assignment) bool { return a.Points > 0 && a.Deadline.After(now) }
+	return slices.ContainsFunc(course.Settings.Labs, isUnweighted) ||
+		slices.ContainsFunc(course.Settings.Schedule(course.Settings.Graded(course.Labs, nil)...), isAhead) ||
+		slices.ContainsFunc(course.Settings.MarkedWork(), func(m settings.Marked) bool { return m.Deadline.After(now) })
 }

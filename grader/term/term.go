@@ -17,9 +17,11 @@ package term
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"distlabs/grader/grading"
 	"distlabs/grader/intake/marksheet"
@@ -32,11 +34,11 @@ import (
 
 // A Term holds the reports that count for the course grade. They stay locked until [Term.Close].
 type Term struct {
-	Labs    []Lab     // those with a weight, in the order of the table
+	Labs    []Lab     // those with a weight that are at least partly due, in the order of the table
 	Reports []*Report // of all these labs, in the order of their folders
 
 	Students []*Student // see the function [Students]
-	Marked   []Marked   // the work outside the labs that has a weight
+	Marked   []Marked   // the work outside the labs that has a weight and is due
 
 	unlocks []func()
 }
@@ -51,7 +53,8 @@ type Options struct {
 	Remark func(line string)
 }
 
-// Open locks and reads the reports of a term. It returns an error unless they cover each lab with a weight exactly once.
+// Open locks and reads the reports of a term. It returns an error unless they cover each lab with a weight exactly once,
+// apart from the parts that aren't due yet.
 func Open(ctx context.Context, course *runner.Course, o Options) (_ *Term, err error) {
 	dirs, err := o.folders(ctx)
 	if err != nil {
@@ -71,7 +74,8 @@ func Open(ctx context.Context, course *runner.Course, o Options) (_ *Term, err e
 		}
 		t.unlocks = append(t.unlocks, unlock)
 	}
-	counted, rosters, err := o.counted(course, dirs)
+	now := time.Now()
+	counted, rosters, err := o.counted(course, dirs, now)
 	if err != nil {
 		return nil, err
 	}
@@ -79,20 +83,32 @@ func Open(ctx context.Context, course *runner.Course, o Options) (_ *Term, err e
 	if err != nil {
 		return nil, fmt.Errorf("-marks: %w", err)
 	}
+	var termSheets marksheet.Sheets
+	if sheets == nil {
+		if termSheets, err = sheetsOf(course, counted); err != nil {
+			return nil, err
+		}
+	}
 	shelf := newShelf(course)
 	for _, r := range rosters {
-		r.sheets, r.shelf, r.named = sheets, shelf, o.Folders
+		r.sheets, r.termSheets, r.shelf, r.named = sheets, termSheets, shelf, o.Folders
 	}
+	hasWeights := false
 	for _, row := range course.Settings.Apply(course.Labs, nil) {
 		if course.Settings.Share(row.Dir) > 0 {
 			isOther := func(s *grading.Stored) bool { return s.Lab.Dir != row.Dir }
-			lab, err := readLab(course, &row, slices.DeleteFunc(slices.Clone(counted), isOther), rosters, o.Remark)
+			lab, err := readLab(course, &row, slices.DeleteFunc(slices.Clone(counted), isOther), rosters, now, o.Remark)
 			if err != nil {
 				return nil, err
 			}
-			t.Labs = append(t.Labs, lab)
-			t.Reports = append(t.Reports, lab.Reports...)
+			if hasWeights = true; lab.Share > 0 {
+				t.Labs = append(t.Labs, lab)
+				t.Reports = append(t.Reports, lab.Reports...)
+			}
 		}
+	}
+	if hasWeights && t.Labs == nil {
+		return nil, errors.New("none of the labs is due yet, so there is nothing to add up")
 	}
 	if t.Labs == nil {
 		return nil, fmt.Errorf("none of the labs has a weight: add weights to %s, which you can create with %s init",
@@ -100,7 +116,32 @@ func Open(ctx context.Context, course *runner.Course, o Options) (_ *Term, err e
 	}
 	slices.SortFunc(t.Reports, func(a, b *Report) int { return slices.Index(dirs, a.Dir) - slices.Index(dirs, b.Dir) })
 	t.Students = Students(t.Labs)
-	return t, t.readMarked(course, sheets, counted, o.Remark)
+	if err := t.readMarked(course, slices.Concat(sheets, termSheets), now, o.Remark); err != nil {
+		return nil, err
+	}
+	t.scaleShares()
+	return t, nil
+}
+
+// scaleShares makes the shares add up to 100 again if some work isn't due yet.
+func (t *Term) scaleShares() {
+	var shares []*float64
+	for i := range t.Labs {
+		shares = append(shares, &t.Labs[i].Share)
+	}
+	for i := range t.Marked {
+		shares = append(shares, &t.Marked[i].Share)
+	}
+	sum := 0.0
+	for _, share := range shares {
+		sum += *share
+	}
+	if sum > 100-1e-9 { // rounding errors must not change a final grade
+		return
+	}
+	for _, share := range shares {
+		*share *= 100 / sum
+	}
 }
 
 // Close unlocks the reports.
@@ -132,7 +173,7 @@ func (o Options) folders(ctx context.Context) (dirs []string, err error) {
 // counted returns the reports in dirs that count, and the rosters for each. Unless the staff have named the reports, they
 // must be about the same class.
 func (o Options) counted(
-	course *runner.Course, dirs []string,
+	course *runner.Course, dirs []string, now time.Time,
 ) (counted []*grading.Stored, rosters map[*grading.Stored]*Rosters, err error) {
 	var all []*grading.Stored
 	for _, dir := range dirs {
@@ -150,6 +191,10 @@ func (o Options) counted(
 		}
 		if course.Settings.Share(s.Lab.Dir) == 0 {
 			o.Remark(fmt.Sprintf("left out: %s, because %s has no weight", s.Out, s.Lab.Dir))
+			continue
+		}
+		if isAhead(course.Settings, s, now) {
+			o.Remark(fmt.Sprintf("left out: %s, because its deadline is still ahead", s.Out))
 			continue
 		}
 		if rosters[s], err = readRosters(course, s, o.Rosters); err != nil {

@@ -107,3 +107,24 @@ func TestChangedPointsHoldTheGrade(t *testing.T) {
 	require.Contains(t, term.Reports[0].Students[0].Open, "(part 1A)")
 	require.Contains(t, term.Reports[0].Renewal, " regrade ")
 }
+
+func TestAMidtermTotalLeavesOutWhatIsNotDue(t *testing.T) {
+	course := newCourse(t, `marked: {final: {points: 80, weight: 5, deadline: 2999-01-01}}
+labs:
+  lab0-toy: {weight: 1}
+  lab1-till: {weight: 4, parts: {1A: {points: 25, deadline: 2020-01-01}, 1B: {points: 75, deadline: 2999-01-01}}}`)
+	writeReport(t, course, stateOf("out/a", "lab0-toy", day(1)))
+	_, _, err := open(t, course)
+	require.ErrorContains(t, err, "no report covers 1A of")
+
+	writeReport(t, course, stateOf("out/b", "lab1-till", day(1), "1A"))
+	writeReport(t, course, stateOf("out/trial", "lab1-till", day(1), "1B"))
+	term, remarks, err := open(t, course)
+	require.NoError(t, err)
+	require.Equal(t, []string{"out/a", "out/b"}, dirsOf(term.Reports))
+	require.InDelta(t, 50, term.Labs[0].Share, 1e-9)
+	require.InDelta(t, 50, term.Labs[1].Share, 1e-9)
+	require.Empty(t, term.Marked)
+	require.Len(t, remarks, 3)
+	require.True(t, isMidterm(course, day(1)))
+}

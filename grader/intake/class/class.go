@@ -4,7 +4,7 @@
 //	c := class.New(inputs, sources, decisions) // matches the submissions to the roster
 //	err := c.ApplyLists()                      // the deadlines, and the times and commits that the staff have listed
 //	c.GrantFreeDays(balances)                  // only if the course has free days
-//	err = c.ReadMarks(files)                   // the points for marked parts
+//	_, err = c.ReadMarks(files)                // the points for marked parts
 //	c.Read(ctx, access, previous)              // the files, and for a repository the evidence
 //
 // Only Read opens the submissions, so the other steps can report their errors without a sandbox. The package reads no

@@ -19,15 +19,20 @@ type Marked struct {
 }
 
 // ReadMarks gives each submission a mark for each of the lab's marked parts. A mark that the files lack is pending.
-func (c *Class) ReadMarks(files []string) error {
+// If any marks come from an assignment in Canvas, it notes that in the lab, and returns the file with that gradebook.
+func (c *Class) ReadMarks(files []string) (gradebook string, err error) {
 	sheets, err := marksheet.Open(files)
 	if err != nil {
-		return fmt.Errorf("-marks: %w", err)
+		return "", fmt.Errorf("-marks: %w", err)
 	}
-	for _, part := range c.Lab.Marked {
+	for i, part := range c.Lab.Marked {
 		column, err := sheets.Column(part.Name, part.Worth, c.Teams())
 		if err != nil {
-			return fmt.Errorf("-marks: %w", err)
+			return "", fmt.Errorf("-marks: %w", err)
+		}
+		if column.Assignment != "" {
+			part.InCanvas, gradebook = true, column.Gradebook
+			c.Lab.Marked[i] = part
 		}
 		for i, e := range c.Entries {
 			e.marks = append(e.marks, column.Marks[i].For(part))
@@ -41,7 +46,7 @@ func (c *Class) ReadMarks(files []string) error {
 				strings.Join(files, ", "), part.Name))
 		}
 	}
-	return nil
+	return gradebook, nil
 }
 
 // aboutPendingMarks returns a line for each unclear mark, and for each part that lacks some.
@@ -72,8 +77,8 @@ func (e *Entry) withMarkedFiles(facts Facts) Facts {
 		if m.IsPending || facts.Files == "" {
 			continue
 		}
-		words := strings.Join(strings.Fields(m.Comment), " ") // other line breaks don't make a new mark
-		now := Marked{Mark: fmt.Sprintf("%.8x", sha256.Sum256(fmt.Appendln(nil, m.Points, words))), Files: facts.Files}
+		comment := strings.Join(strings.Fields(m.Comment), " ")
+		now := Marked{Mark: fmt.Sprintf("%.8x", sha256.Sum256(fmt.Appendln(nil, m.Points, comment))), Files: facts.Files}
 		switch was := facts.Marked[m.Name]; {
 		case was.Mark != now.Mark && facts.Marked == nil:
 			facts.Marked = map[string]Marked{m.Name: now}

@@ -59,7 +59,7 @@ type Line struct {
 	IsSplit bool // some cells come from [SplitCell], so they may not line up with the headings
 
 	IsHeadings bool // it starts another part of a list that was joined from several files
-	IsTooLong  bool // it has more cells than the headings, counting empty ones
+	Fields     int  // the number of cells in the file, counting empty ones; 0 if it is not known
 }
 
 // Cell returns a cell, or "" if the line doesn't have that column.

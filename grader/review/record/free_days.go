@@ -23,6 +23,9 @@ type FreeDays struct {
 
 	// Accepted identifies the uncertain balance for which the staff have accepted Allowed, or is "".
 	Accepted string `json:"accepted,omitempty"`
+
+	// Partner holds the days that a partner had at this deadline, if forget has erased that partner.
+	Partner *marks.Span `json:"partner,omitempty"`
 }
 
 // A Fit says whether a grade is right for the free days that its authors have.
@@ -66,6 +69,11 @@ func Available(students []*Student, balances []marks.Balance, limit int) map[str
 		if balances[i].Before.Least < limit {
 			b.Why = cmp.Or(b.Why, balances[i].Why)
 		}
+		if d := s.FreeDays; d != nil && d.Partner != nil {
+			if b.Before = b.Before.Min(*d.Partner); !d.Partner.IsExact() {
+				b.Why = cmp.Or(b.Why, "a former partner's days weren't known")
+			}
+		}
 		all[s.Submission] = b
 	}
 	return all
@@ -97,10 +105,10 @@ func (r *Record) SetBalances(all []marks.Balance) {
 	}
 }
 
-// carryFreeDays keeps the staff's answers from an earlier record.
+// carryFreeDays keeps the staff's answers and the days of erased partners from an earlier record.
 func (r *Record) carryFreeDays(earlier *Record) {
 	for _, was := range earlier.Students {
-		if was.FreeDays != nil && was.FreeDays.Accepted != "" {
+		if was.FreeDays != nil && (was.FreeDays.Accepted != "" || was.FreeDays.Partner != nil) {
 			if s := r.ByKey(was.Key); s != nil && s.Submission == was.Submission {
 				s.FreeDays = was.FreeDays
 			}
@@ -114,6 +122,23 @@ func (r *Record) AcceptFreeDays(submission string, available marks.Span) {
 		if s.Submission == submission && s.FreeDays != nil {
 			s.FreeDays = new(*s.FreeDays)
 			s.FreeDays.Accepted = s.FreeDays.acceptance(available)
+		}
+	}
+}
+
+// leaveDaysToPartners lets the submission of a student who is about to be erased keep its limit of free days.
+func (r *Record) leaveDaysToPartners(erased *Student) {
+	if erased.FreeDays == nil || erased.Submission == "" {
+		return
+	}
+	days := erased.FreeDays.Before
+	if earlier := erased.FreeDays.Partner; earlier != nil {
+		days = days.Min(*earlier)
+	}
+	for _, s := range r.Students {
+		if s != erased && s.Submission == erased.Submission && s.FreeDays != nil {
+			s.FreeDays = new(*s.FreeDays)
+			s.FreeDays.Partner = new(days.Min(*cmp.Or(s.FreeDays.Partner, &days)))
 		}
 	}
 }

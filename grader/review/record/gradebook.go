@@ -77,7 +77,8 @@ func GradebookOf(roster *Roster, lab *marks.Lab, column string) Gradebook {
 	} else {
 		b.Heading, b.Points = list.Assignment(parts, titles...)
 		points, isPartial := lab.Share()
-		if isPartial && b.Points > 0 && b.Points != float64(points) && !people.NamesParts(b.Heading) {
+		isOtherMaximum := b.Points > 0 && b.Points != float64(points) && b.Points != float64(lab.ForCanvas().Points())
+		if isPartial && isOtherMaximum && !people.NamesParts(b.Heading) {
 			b.Heading, b.Points = "", 0 // the column may be for the whole lab
 		}
 	}

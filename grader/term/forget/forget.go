@@ -204,40 +204,6 @@ func (f *eraser) addDatabases(reports []*storedReport) {
 	}
 }
 
-// addLists adds an erasure for each roster, extension list or sheet of marks that contains the student.
-func (f *eraser) addLists(reports []*storedReport) {
-	for _, r := range reports {
-		if r.state == nil {
-			continue
-		}
-		for _, path := range slices.Concat([]string{r.state.Roster, r.state.Extensions}, r.state.Marks, grading.ListCopies(r.dir)) {
-			find := func() []people.Row {
-				list, err := people.Read(path)
-				if err != nil {
-					f.noteIfUnread(path, err)
-					return nil
-				}
-				return list.RowsOf(r.student, f.person)
-			}
-			rows := find()
-			for _, row := range rows {
-				f.person = f.person.Merge(row.AcrossAssignments())
-			}
-			if len(rows) > 0 {
-				r.listed = true
-				f.require(disk.CheckWritable(filepath.Dir(path)))
-				f.add(fmt.Sprintf("%s: line %d", locate.Short(path), rows[0].Line), func(context.Context) error {
-					text, err := people.Without(path, find())
-					if err != nil {
-						return err
-					}
-					return errors.Join(disk.RemoveUnfinished(path), disk.Replace(path, disk.FileMode, disk.Text(text)))
-				})
-			}
-		}
-	}
-}
-
 // notFoundIn returns the error for a student about whom nothing is stored. For a part of a name, it lists the matching
 // students.
 func (f *eraser) notFoundIn(reports []*storedReport) error {

@@ -300,10 +300,11 @@ func (r *storedReport) rewrite(course *runner.Course, f *eraser) error {
 	if err != nil {
 		return err
 	}
+	if graded, err := r.state.GradedLab(course); err == nil { // otherwise labs.go no longer has one of the parts
+		lab = graded
+	}
 	if len(grades) > 0 {
 		lab = lab.Of(grades[0])
-	} else if some, err := r.state.GradedLab(course); err == nil {
-		lab = some
 	}
 	pages, err := r.state.Pages(course, lab)
 	if err != nil {
