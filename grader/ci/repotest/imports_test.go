@@ -29,6 +29,27 @@ var levels = map[string]int{
 	"cli":       8,
 }
 
+// commandLevels orders the packages in labrpc/cmd/internal, which do the work of the students' commands.
+var commandLevels = map[string]int{
+	"terminal": 0,
+	"lab":      1,
+	"build":    2,
+	"handout":  2,
+	"run":      3,
+	"search":   4,
+	"failure":  5,
+}
+
+// commandPackage returns the name of a package in labrpc/cmd/internal, or "" for other paths.
+func commandPackage(path string) string {
+	below, ok := strings.CutPrefix(path, "labrpc/cmd/internal/")
+	if !ok {
+		return ""
+	}
+	name, _ := folders(below)
+	return name
+}
+
 // whyNotImport returns the rule that forbids an import, or "". The paths are relative to the module.
 func whyNotImport(from, to string) string {
 	fromTop, fromFolder := folders(from)
@@ -36,6 +57,10 @@ func whyNotImport(from, to string) string {
 	switch {
 	case toTop == "grader" && (fromTop == "labrpc" || fromTop == "labgob"):
 		return "students don't get the grader"
+	case commandPackage(from) != "" && commandPackage(to) != "":
+		if a, b := commandPackage(from), commandPackage(to); a != b && commandLevels[b] >= commandLevels[a] {
+			return "a package in labrpc/cmd/internal imports only those of a lower level"
+		}
 	case fromTop == "labrpc" && toTop == "labrpc":
 		if isTool := func(folder string) bool { return folder == "cmd" || folder == "tool" }; isTool(toFolder) && !isTool(fromFolder) {
 			return "in labrpc, only cmd and tool import cmd or tool"
@@ -75,6 +100,9 @@ func TestImportsPointDown(t *testing.T) {
 		if top == "grader" && folder != "" {
 			assert.Contains(t, levels, folder, "give the new folder a level")
 		}
+		if name := commandPackage(from); name != "" {
+			assert.Contains(t, commandLevels, name, "give the new package a level")
+		}
 		for _, imported := range fields[1:] {
 			if to, isOurs := strings.CutPrefix(imported, "distlabs/"); isOurs {
 				assert.Empty(t, whyNotImport(from, to), "%s imports %s", from, to)
@@ -100,6 +128,7 @@ func TestRulesOfImport(t *testing.T) {
 		{"grader/runner/batch", "grader/runner"},
 		{"grader/runner", "labrpc/tool/testrun"},
 		{"labrpc/cmd/lab", "labrpc/tool/computer"},
+		{"labrpc/cmd/internal/failure", "labrpc/cmd/internal/run"},
 	} {
 		assert.Empty(t, whyNotImport(allowed[0], allowed[1]), allowed)
 	}
@@ -109,6 +138,8 @@ func TestRulesOfImport(t *testing.T) {
 		{"grader/report/handout", "grader/runner/store"},
 		{"labrpc/simtest", "labrpc/tool/computer"},
 		{"labrpc/tool/why", "grader/marks"},
+		{"labrpc/cmd/internal/run", "labrpc/cmd/internal/failure"},
+		{"labrpc/cmd/internal/build", "labrpc/cmd/internal/handout"},
 	} {
 		assert.NotEmpty(t, whyNotImport(forbidden[0], forbidden[1]), forbidden)
 	}

@@ -5,7 +5,6 @@ import (
 	"flag"
 	"path/filepath"
 
-	"distlabs/labrpc/cmd/internal/build"
 	"distlabs/labrpc/cmd/internal/lab"
 	"distlabs/labrpc/course"
 )
@@ -43,17 +42,13 @@ func cluster(ctx context.Context, s session, args []string) error {
 	} else if l, err = s.workspace.AnyLab(); err != nil { // a command such as restart, which lab-cluster handles
 		return err
 	}
-	program, err := build.Program(ctx, l, "lab-cluster")
-	if err != nil {
-		return err
-	}
 	flags := clusterFlags(l)
 	fs.Visit(func(f *flag.Flag) {
 		if f.Name != "course" && f.Name != "parts" { // -parts has set -part
 			flags = append(flags, "-"+f.Name+"="+f.Value.String())
 		}
 	})
-	return s.execute(ctx, nil, program, append(flags, names...)...)
+	return s.execute(ctx, l, nil, "lab-cluster", append(flags, names...)...)
 }
 
 // clusterFlags returns the flags that lab-cluster always needs.

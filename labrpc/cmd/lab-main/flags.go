@@ -124,7 +124,7 @@ func (o *buildFlags) compile(ctx context.Context, s session, name string) (*buil
 	if err != nil {
 		return nil, err
 	}
-	return s.builder.Suite(ctx, l, options)
+	return s.builder.Build(ctx, l, options)
 }
 
 // newFlags returns the flag set of a command. It prints nothing itself, so that an error

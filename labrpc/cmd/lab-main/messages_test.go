@@ -109,3 +109,9 @@ func TestWarningsThatCanCostPoints(t *testing.T) {
 		"a hidden test fail, even if the public tests pass",
 		lintCount{found: found}.costs())
 }
+
+func TestHasPart(t *testing.T) {
+	l, parts := lab.Lab{Name: "lab4-raft"}, []why.Part{{Name: "4A"}, {Name: "4B"}}
+	require.NoError(t, checkPart(l, parts, "4B"))
+	require.EqualError(t, checkPart(l, parts, "4Z"), "lab4-raft has no part 4Z; the parts are: 4A, 4B")
+}

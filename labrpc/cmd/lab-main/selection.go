@@ -75,10 +75,7 @@ func checkPart(l lab.Lab, parts []why.Part, name string) error {
 	for _, p := range parts {
 		names = append(names, p.Name)
 	}
-	if slices.Contains(names, name) {
-		return nil
-	}
-	return l.NoPart(name, names)
+	return l.CheckPart(names, name)
 }
 
 // nameTest returns the error for a command without the name of a test. test is an example.

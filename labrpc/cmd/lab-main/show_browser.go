@@ -6,7 +6,6 @@ import (
 	"os/exec"
 	"runtime"
 
-	"distlabs/labrpc/cmd/internal/build"
 	"distlabs/labrpc/internal/browser"
 )
 
@@ -44,9 +43,5 @@ func (s session) servePage(ctx context.Context, path string) error {
 	if err != nil {
 		return err
 	}
-	program, err := build.Program(ctx, l, "lab-debug")
-	if err != nil {
-		return err
-	}
-	return s.execute(ctx, nil, program, "-diagram", path)
+	return s.execute(ctx, l, nil, "lab-debug", "-diagram", path)
 }

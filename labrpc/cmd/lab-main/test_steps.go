@@ -104,7 +104,7 @@ func (t *testCommand) findRaces(ctx context.Context) error {
 	if err := t.builder.Prepare(ctx, t.lab, o); err != nil {
 		return err
 	}
-	suite, err := t.builder.Suite(ctx, t.lab, o)
+	suite, err := t.builder.Build(ctx, t.lab, o)
 	if errors.Is(err, build.ErrNoDetector) {
 		t.skipRaces(err)
 		return nil

@@ -18,11 +18,11 @@ import (
 
 // A summary contains the results of the steps of "lab test", for its last screen.
 type summary struct {
-	first    *round   // the first round; nil if it was interrupted
-	further  *round   // the remaining further tests; nil if they did not run to the end
-	lines    []string // the results of the other steps
-	searched bool     // the nodes of the tests can follow schedules
-	cutShort []series // the generated tests that were too slow for all of their seeds
+	first    *round       // the first round; nil if it was interrupted
+	further  *round       // the remaining further tests; nil if they did not run to the end
+	lines    []string     // the results of the other steps
+	searched bool         // the nodes of the tests can follow schedules
+	cutShort []run.Series // the generated tests that were too slow for all of their seeds
 
 	// passedRuns describes the runs of first and further if a later step failed: "without the race detector".
 	passedRuns string
@@ -146,7 +146,8 @@ func (t *testCommand) printNext() {
 		flags = " -part " + t.choice.part + flags
 	}
 	for _, s := range t.summary.cutShort {
-		t.term.Printf("Your program is slow, so %s ran with only %d of its %d other seeds.\n", s.test, s.passed(), maxSeeds)
+		t.term.Printf("Your program is slow, so %s ran with only %d of its %d other seeds.\n",
+			s.Job.Test, seedsPassed(s), maxSeeds)
 	}
 	t.term.Printf("%sTo look for rare bugs:\n", reason)
 	t.term.Printf("    try more seeds:  %s stress %s%s\n", l.Self, l.Name, flags)

@@ -167,7 +167,7 @@ func (c *explainer) printParts(answers []why.Answer, continues bool) {
 // longSearch is the time that is recommended if nothing was found.
 const longSearch = time.Minute
 
-// diagramFile stores the diagram of an answer, in the same folder as its scheduleFile.
+// diagramFile stores the diagram of an answer, in the same folder as its schedule.
 const diagramFile = "diagram.html"
 
 // folder returns the folder for the files of an answer. Statements that are left out together share a folder.

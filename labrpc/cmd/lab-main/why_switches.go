@@ -35,7 +35,7 @@ func (s session) compileSwitched(ctx context.Context, name, overlay string) (*sw
 		return nil, err
 	}
 	c.code = c.snapshot.Program
-	suite, err := s.builder.Suite(ctx, l, build.Options{Snapshot: c.snapshot})
+	suite, err := s.builder.Build(ctx, l, build.Options{Snapshot: c.snapshot})
 	if err == nil {
 		c.flags = suite.Flags()
 		c.runner = why.Local{Binary: suite.Binary.Path, Dir: suite.Binary.Dir}
@@ -63,7 +63,7 @@ func (c *switched) compileRacy(ctx context.Context) error {
 	if err := c.builder.Prepare(ctx, c.lab, o); err != nil {
 		return err
 	}
-	suite, err := c.builder.Suite(ctx, c.lab, o)
+	suite, err := c.builder.Build(ctx, c.lab, o)
 	if errors.Is(err, build.ErrNoDetector) {
 		c.term.Printf("%v\n", err)
 		return nil

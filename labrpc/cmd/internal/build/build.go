@@ -2,7 +2,7 @@
 //
 //	b := &build.Builder{Terminal: t}
 //	defer b.Close()
-//	suite, err := b.Suite(ctx, l, build.Options{Race: true})
+//	suite, err := b.Build(ctx, l, build.Options{Race: true})
 package build
 
 import (
@@ -44,15 +44,6 @@ func (s *Suite) Flags() string {
 	return s.Lab.Flags()
 }
 
-// A Builder compiles the tests for one command. The caller must close it.
-type Builder struct {
-	Terminal *terminal.Terminal
-	TriesGo  bool // see [Builder.TryGo]
-
-	folders folders
-	trial   goTrial
-}
-
 // Options say how to compile a lab's tests. The lab says which files to use.
 type Options struct {
 	Race     bool      // use the race detector
@@ -73,8 +64,8 @@ func (o Options) hasSwitches(l lab.Lab) bool {
 	return !o.Debug && (o.Snapshot != nil || l.Without != "")
 }
 
-// Suite calls [Builder.Compile], and then warns if the course does not work with this version of Go.
-func (b *Builder) Suite(ctx context.Context, l lab.Lab, o Options) (*Suite, error) {
+// Build calls [Builder.Compile], and then warns if the course does not work with this version of Go.
+func (b *Builder) Build(ctx context.Context, l lab.Lab, o Options) (*Suite, error) {
 	s, err := b.Compile(ctx, l, o)
 	if s != nil {
 		b.TryGo(ctx, s)

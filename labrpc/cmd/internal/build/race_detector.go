@@ -19,10 +19,10 @@ type noDetector string
 // Error implements error.
 func (e noDetector) Error() string { return string(e) }
 
-// ErrNoDetector is any of these errors.
+// ErrNoDetector matches each error that explains why the race detector is not available.
 var ErrNoDetector = noDetector("the race detector is not available")
 
-// Is makes [errors.Is] find errNoDetector.
+// Is makes [errors.Is] find ErrNoDetector.
 func (e noDetector) Is(err error) bool { return err == ErrNoDetector }
 
 // whyNoDetector returns the reason. out is the output of go for an empty program.

@@ -37,7 +37,7 @@ func markExplained(dir string, pages []string) {
 
 func isDiagram(path string) bool { return filepath.Ext(path) == ".html" }
 
-// A Saved is the files of a failed run.
+// Saved is the files of a failed run.
 type Saved struct {
 	dir  string
 	File string // the trace or diagram that the student asked for; may be ""

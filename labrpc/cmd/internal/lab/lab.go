@@ -26,7 +26,7 @@ import (
 type Lab struct {
 	Name string // "lab1-clocks"
 	Root string // the absolute path of the course
-	Dir  string // root/name
+	Dir  string // Root/Name
 	Out  string // the absolute path of the folder for the files of runs
 
 	Self    string // the command that starts this program

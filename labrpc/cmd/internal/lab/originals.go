@@ -19,8 +19,8 @@ import (
 	"distlabs/labrpc/source"
 )
 
-// A restoration undoes a student's changes to the course's files, in an overlay.
-type restoration struct {
+// A Restoration undoes a student's changes to the course's files, in an overlay.
+type Restoration struct {
 	lab       Lab
 	overlay   map[string]string // the command's -overlay; its files are not restored
 	originals map[string][]byte // by slash-separated path, as in course.Originals
@@ -29,8 +29,8 @@ type restoration struct {
 }
 
 // CompareWithOriginals compares the files that the lab's tests are compiled from with their originals.
-func (l Lab) CompareWithOriginals() (r *restoration, err error) {
-	r = &restoration{lab: l, restored: make(map[string][]byte)}
+func (l Lab) CompareWithOriginals() (r *Restoration, err error) {
+	r = &Restoration{lab: l, restored: make(map[string][]byte)}
 	if r.originals, err = readArchive(filepath.Join(l.Root, filepath.FromSlash(course.Originals))); err != nil {
 		if errors.Is(err, fs.ErrNotExist) {
 			err = nil
@@ -77,7 +77,7 @@ func readArchive(name string) (map[string][]byte, error) {
 var goLine = regexp.MustCompile(`(?m)^[ \t]*go[ \t]+(\d[\w.]*)`)
 
 // restoreVersion restores the version of Go in go.mod, if it has been raised.
-func (r *restoration) restoreVersion() error {
+func (r *Restoration) restoreVersion() error {
 	text, err := os.ReadFile(r.path("go.mod"))
 	if err != nil {
 		return err
@@ -92,7 +92,7 @@ func (r *restoration) restoreVersion() error {
 }
 
 // restoreFolder restores the course's files below a top-level folder, and removes added files and the student's tests.
-func (r *restoration) restoreFolder(folder string) error {
+func (r *Restoration) restoreFolder(folder string) error {
 	if !r.released(folder) {
 		return nil // for example, a lab that the student has made up
 	}
@@ -131,7 +131,7 @@ func (r *restoration) restoreFolder(folder string) error {
 }
 
 // released reports whether the originals include files below a top-level folder.
-func (r *restoration) released(folder string) bool {
+func (r *Restoration) released(folder string) bool {
 	for name := range r.originals {
 		if strings.HasPrefix(name, folder+"/") {
 			return true
@@ -144,7 +144,7 @@ func (r *restoration) released(folder string) bool {
 func withoutReturns(text []byte) []byte { return bytes.ReplaceAll(text, []byte("\r"), nil) }
 
 // addStubs adds the missing stubs of a lab, as the grader does, unless another file declares one of their names.
-func (r *restoration) addStubs(folder string) error {
+func (r *Restoration) addStubs(folder string) error {
 	files, err := source.Compiled(r.path(folder), r.overlay)
 	if err != nil {
 		return err
@@ -164,12 +164,12 @@ func (r *restoration) addStubs(folder string) error {
 }
 
 // path returns the absolute path of a file of the course.
-func (r *restoration) path(name string) string {
+func (r *Restoration) path(name string) string {
 	return filepath.Join(r.lab.Root, filepath.FromSlash(name))
 }
 
 // Write writes the overlay and its files into a folder, and returns the path of the overlay.
-func (r *restoration) Write(dir string) (string, error) {
+func (r *Restoration) Write(dir string) (string, error) {
 	replace := make(map[string]string)
 	for name, text := range r.restored {
 		file := ""
@@ -186,7 +186,7 @@ func (r *restoration) Write(dir string) (string, error) {
 	return overlay, source.WriteOverlay(replace, overlay)
 }
 
-// restoredFile matches the path of a file that [restoration.Write] has written, at the beginning of a compiler error.
+// restoredFile matches the path of a file that [Restoration.Write] has written, at the beginning of a compiler error.
 var restoredFile = regexp.MustCompile(`(?m)^.*lab-originals-\d+[/\\]([^:\n]+)`)
 
 // WithOriginalPaths returns the output of the compiler with the paths of the course.

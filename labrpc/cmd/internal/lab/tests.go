@@ -22,8 +22,8 @@ func (l Lab) Choose(tests []string, list, run string) ([]string, error) {
 	}
 	parts, all := PartsIn(list), l.PartsOf(tests)
 	for _, part := range parts {
-		if !slices.Contains(all, part) {
-			return nil, l.NoPart(part, all)
+		if err := l.CheckPart(all, part); err != nil {
+			return nil, err
 		}
 	}
 	var chosen []string
@@ -68,8 +68,12 @@ func (l Lab) PartsOf(tests []string) (parts []string) {
 	return slices.Compact(parts)
 }
 
-func (l Lab) NoPart(name string, parts []string) error {
-	if l.IsProject() {
+// CheckPart returns an error unless name is one of the parts.
+func (l Lab) CheckPart(parts []string, name string) error {
+	switch {
+	case slices.Contains(parts, name):
+		return nil
+	case l.IsProject():
 		return fmt.Errorf("%s has no parts, so leave out -part", l.Name)
 	}
 	return fmt.Errorf("%s has no part %s; the parts are: %s", l.Name, name, strings.Join(parts, ", "))

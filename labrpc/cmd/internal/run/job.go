@@ -26,7 +26,7 @@ import (
 type Options struct {
 	Seed         *uint64 // nil for the default
 	Realtime     bool
-	Pauses       bool // see the flag -sim.pauses of package simtest
+	Pauses       bool // pause goroutines between critical sections
 	Jobs         int
 	Limit        time.Duration // the real time after which a test is stopped
 	Verbose      bool          // print the output of each test, with the lines of Env.Logf
@@ -44,7 +44,7 @@ type Job struct {
 	Show  bool   // also read the nodes' states
 	Short bool   // shorten a generated run that fails; see [Outcome.Shortened]
 
-	Stretch *order.Stretch // limits watch and show to what a diagram shows; may be nil
+	Stretch *order.Stretch // limits watch and Show to what a diagram shows; may be nil
 }
 
 // NewJob returns a job whose files are in out/COMMAND/LAB/TEST.
@@ -55,7 +55,7 @@ func NewJob(s *build.Suite, command, test string, o Options) Job {
 // Part returns the test's part, or "".
 func (j Job) Part() string { return j.Lab.PartOf(j.Test) }
 
-// OutputFile stores the test's output. It is in the run's folder, next to the files of packages simtest and testrun.
+// OutputFile stores the test's output. It is in the run's folder, next to the files of packages result and testrun.
 const OutputFile = "output.txt"
 
 // Run runs the test. It returns an error only if the process cannot be started or its

@@ -15,16 +15,17 @@ import (
 type Message struct {
 	Rule     string // the name of the failure
 	Text     string // what happened, in one sentence
-	Headline string // text with the rule, and with the time if that is known
+	Headline string // Text with the rule, and with the time if that is known
 	Details  []string
 	Why      string // the statement of the rule, or advice; may be ""
-	Advice   string // the part of why that is about this cause; may be ""
-	IsRule   bool   // why is about a rule that was violated
+	Advice   string // the part of Why that is about this cause; may be ""
+	IsRule   bool   // Why is about a rule that was violated
 }
 
 // lines returns the headline and the details.
 func (m Message) lines() []string { return append([]string{m.Headline}, m.Details...) }
 
+// RecordedMessage returns the message about a failure that a run has recorded.
 func RecordedMessage(f *result.Failure) Message {
 	return Message{
 		Rule:     f.Rule,

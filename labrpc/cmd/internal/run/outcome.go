@@ -24,7 +24,7 @@ type Outcome struct {
 
 	diedInRun bool // the process ended in the middle of a simulated run
 
-	// These fields are set by decide. Invariant: skipped implies passed, and excused implies !passed.
+	// These fields are set by decide. Invariant: Skipped implies Passed, and Excused implies !Passed.
 	Passed    bool
 	Skipped   bool     // also passed; the test, or each of its subtests, was skipped
 	traffic   string   // what a run did most before it timed out; see [trace.Trace.Traffic]
@@ -35,7 +35,7 @@ type Outcome struct {
 	printed   []string // the reasons that a skipped test has printed
 
 	Message             // of the failure
-	IsRecorded bool     // message describes the failure in best
+	IsRecorded bool     // Message describes the failure in Best
 	Remarks    []string // how often the failure has happened in repetitions
 }
 
@@ -53,7 +53,7 @@ func (o *Outcome) decide() {
 	races := racesIn(l, &o.Record)
 	o.HasRace = len(races) > 0
 	o.HasLookup = o.HasRace && races[0].Lookup != nil
-	failure := (*result.Failure)(nil)
+	var failure *result.Failure
 	if o.Best != nil {
 		failure = o.Best.Failure
 	}

@@ -85,8 +85,6 @@ func notRepeated(again *Outcome) string {
 		result + ". The failure is still a real bug."
 }
 
-// The failure on the last screen is repeated once to record its facts, and in a search for a short run.
-
 // Shortened repeats a generated test that has failed, and lets it shorten the failure. This takes seconds, so a
 // command does it only for its first failure and for the one on its last screen.
 // It returns o if the test isn't generated, or doesn't fail again.

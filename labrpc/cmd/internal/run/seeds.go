@@ -9,22 +9,28 @@ import (
 	"slices"
 
 	"distlabs/labrpc/files"
+	"distlabs/labrpc/order"
 	"distlabs/labrpc/result"
 	"distlabs/labrpc/tool/testrun"
 )
 
-// RunSeeds runs the test with several seeds in one process, until one run fails. It writes no files. Pass the record of
-// a failure to [Job.Repeat].
-func (j Job) RunSeeds(ctx context.Context, seeds []uint64) (*testrun.Record, error) {
-	return j.Binary.Test(ctx, testrun.Tests{
-		Tests:   []string{j.Test},
-		Seeds:   seeds,
-		Limit:   j.Limit,
-		Pauses:  j.Pauses,
-		First:   true,
-		Long:    true,
-		Diagram: true,
-	})
+// A Series is the runs of a job's test with consecutive seeds, in one process.
+type Series struct {
+	Job   Job
+	Seeds []uint64
+	*testrun.Record
+}
+
+// RunSeries runs the test with count seeds, until one run fails. It writes no files, so pass a failure to [Job.Repeat].
+func (j Job) RunSeries(ctx context.Context, first uint64, count int) (s Series, err error) {
+	s.Job = j
+	for n := range uint64(count) {
+		s.Seeds = append(s.Seeds, first+n)
+	}
+	tests := testrun.Tests{Tests: []string{j.Test}, Limit: j.Limit, First: true, Diagram: true}
+	tests.Order = order.Order{Seeds: s.Seeds, Pauses: j.Pauses, Long: true}
+	s.Record, err = j.Binary.Test(ctx, tests)
+	return s, err
 }
 
 // Repeat reproduces the failure that ended a process in which the job's test ran with several seeds. seen is that

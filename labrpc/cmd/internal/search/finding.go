@@ -28,6 +28,7 @@ type Finding struct {
 // Folder returns the folder for the files of the finding.
 func (f *Finding) Folder() string { return filepath.Join(f.Lab.Out, "explore", f.Lab.Name) }
 
+// ScheduleFile stores a schedule that fails, next to its diagram.
 const ScheduleFile = "schedule.json"
 
 // Repeats reports whether the schedule has failed again.

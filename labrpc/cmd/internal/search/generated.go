@@ -9,19 +9,10 @@ import (
 	"distlabs/labrpc/cmd/internal/lab"
 	"distlabs/labrpc/cmd/internal/run"
 	"distlabs/labrpc/result"
-	"distlabs/labrpc/tool/testrun"
 )
 
 // generatedSeeds is the number of seeds that one process runs.
 const generatedSeeds = 10
-
-// generatedSteps returns the number of generated steps in a result, which may be nil.
-func generatedSteps(r *result.Result) int64 {
-	if r == nil {
-		return 0
-	}
-	return r.Counts[result.GeneratedSteps]
-}
 
 // A generation runs generated tests with consecutive seeds. Of the runs that fail, it selects the first, so that the
 // result depends only on the seed.
@@ -30,13 +21,6 @@ type generation struct {
 	tests  []string // the generated tests, which take turns
 	others []string // the other tests that the student has selected
 	steps  int64
-}
-
-// A batch is the runs of one process.
-type batch struct {
-	test   string
-	seeds  []uint64
-	record *testrun.Record
 }
 
 // Generated runs the plan's generated tests until one fails, the time is over, or ctx ends.
@@ -70,24 +54,20 @@ func (p Plan) Generated(ctx context.Context) (found Result, err error) {
 	return found, nil
 }
 
-// round runs a batch of each test for each processor. It returns the first that has failed, or nil.
-func (g *generation) round(ctx context.Context, first uint64) (failed *batch, err error) {
-	runBatch := func(ctx context.Context, i int) (b batch, err error) {
-		b.test = g.tests[i%len(g.tests)]
-		for n := range generatedSeeds {
-			b.seeds = append(b.seeds, first+uint64(i/len(g.tests)*generatedSeeds+n))
-		}
-		b.record, err = g.plan.job(b.test).RunSeeds(ctx, b.seeds)
-		return b, err
+// round runs a series of each test for each processor. It returns the first that has failed, or nil.
+func (g *generation) round(ctx context.Context, first uint64) (failed *run.Series, err error) {
+	runSeries := func(ctx context.Context, i int) (run.Series, error) {
+		j := g.plan.job(g.tests[i%len(g.tests)])
+		return j.RunSeries(ctx, first+uint64(i/len(g.tests)*generatedSeeds), generatedSeeds)
 	}
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
 	processors := runtime.GOMAXPROCS(0)
-	err = run.InOrder(ctx, processors*len(g.tests), processors, runBatch, func(b batch) {
-		for i := range b.record.Results {
-			g.steps += generatedSteps(&b.record.Results[i])
+	err = run.InOrder(ctx, processors*len(g.tests), processors, runSeries, func(b run.Series) {
+		for _, r := range b.Results {
+			g.steps += r.Counts[result.GeneratedSteps]
 		}
-		if b.record.Exit != 0 {
+		if b.Exit != 0 {
 			failed = &b
 			stop()
 		}
@@ -95,18 +75,18 @@ func (g *generation) round(ctx context.Context, first uint64) (failed *batch, er
 	return failed, err
 }
 
-// confirm repeats the run that has ended a batch, and prints its line. It returns nil if the program may be correct, or
+// confirm repeats the run that has ended a series, and prints its line. It returns nil if the program may be correct, or
 // if the part of the test has not been written; this part is then left out.
-func (g *generation) confirm(ctx context.Context, b *batch) (*run.Outcome, error) {
-	switch written, err := g.plan.written(ctx, slices.Concat(g.tests, g.others), b.test); {
+func (g *generation) confirm(ctx context.Context, b *run.Series) (*run.Outcome, error) {
+	switch written, err := g.plan.written(ctx, slices.Concat(g.tests, g.others), b.Job.Test); {
 	case err != nil:
 		return nil, err
 	case !written:
-		g.plan.Terminal.Printf("Skipping %s because none of the tests in its part pass.\n", b.test)
-		g.tests = slices.DeleteFunc(g.tests, func(test string) bool { return test == b.test })
+		g.plan.Terminal.Printf("Skipping %s because none of the tests in its part pass.\n", b.Job.Test)
+		g.tests = slices.DeleteFunc(g.tests, func(test string) bool { return test == b.Job.Test })
 		return nil, nil
 	}
-	o, err := g.plan.job(b.test).Repeat(ctx, b.record, b.seeds)
+	o, err := b.Job.Repeat(ctx, b.Record, b.Seeds)
 	if err != nil || o == nil {
 		return nil, err
 	}

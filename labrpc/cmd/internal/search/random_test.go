@@ -77,12 +77,17 @@ func TestThreeAfterAll(t *testing.T) { count(t, 3, 3) }
 
 func TestThreeNodes(t *testing.T) { countWith(t, 3, anyNumber, 0) }
 
-func TestTurns(t *testing.T) {
+// processFor returns a process of this binary, which ends with the test.
+func processFor(t *testing.T, test string) *testrun.Process {
 	binary, err := os.Executable()
 	require.NoError(t, err)
-	start := func(test string) *testrun.Process {
-		return &testrun.Process{Test: test, Binary: binary, Dir: t.TempDir()}
-	}
+	p := &testrun.Process{Test: test, Binary: binary, Dir: t.TempDir()}
+	t.Cleanup(p.Stop)
+	return p
+}
+
+func TestTurns(t *testing.T) {
+	start := func(test string) *testrun.Process { return processFor(t, test) }
 	turns, err := testrun.Turns([]string{"TestThreeNodes", "TestLimit", "TestAnyRequests"}, start)
 	require.NoError(t, err)
 	require.Equal(t, []string{"TestAnyRequests", "TestAnyRequests", "TestAnyRequests", "TestThreeNodes"}, turns)
@@ -90,10 +95,7 @@ func TestTurns(t *testing.T) {
 
 // On a busy machine, the process replies in time with the schedules that it has run.
 func TestLimit(t *testing.T) {
-	binary, err := os.Executable()
-	require.NoError(t, err)
-	p := &testrun.Process{Test: "TestAnyRequests", Binary: binary, Dir: t.TempDir()}
-	defer p.Stop()
+	p := processFor(t, "TestAnyRequests")
 	a, err := p.Ask(order.Request{Seed: 1, Runs: 1 << 30, Limit: 50 * time.Millisecond})
 	require.NoError(t, err)
 	require.Nil(t, a.Failure)
@@ -102,15 +104,11 @@ func TestLimit(t *testing.T) {
 
 // A schedule that does not fail at first is run again, and then shortened.
 func TestFailsLater(t *testing.T) {
-	binary, err := os.Executable()
-	require.NoError(t, err)
-	always := &testrun.Process{Test: "TestThreeRequests", Binary: binary, Dir: t.TempDir()}
-	defer always.Stop()
+	always := processFor(t, "TestThreeRequests")
 	found, err := always.Ask(order.Request{Seed: 1, Runs: 100})
 	require.NoError(t, err)
 	require.NotNil(t, found.Failure)
-	later := &testrun.Process{Test: "TestThreeAfterAll", Binary: binary, Dir: t.TempDir()}
-	defer later.Stop()
+	later := processFor(t, "TestThreeAfterAll")
 	short, err := later.Ask(order.Request{Seed: found.Seed, Steps: found.Steps, Shrink: shrinkBudget})
 	require.NoError(t, err)
 	require.NotNil(t, short.Failure)
@@ -138,10 +136,7 @@ func TestHangsWithoutFirst(t *testing.T) {
 
 // If a shorter schedule hangs, another process continues the search.
 func TestHang(t *testing.T) {
-	binary, err := os.Executable()
-	require.NoError(t, err)
-	p := &testrun.Process{Test: "TestHangsWithoutFirst", Binary: binary, Dir: t.TempDir()}
-	defer p.Stop()
+	p := processFor(t, "TestHangsWithoutFirst")
 	steps := []explore.Step{
 		{Kind: explore.Act, Method: "first"},
 		{Kind: explore.Act, Method: "second", At: time.Millisecond},
@@ -171,10 +166,7 @@ func TestPanicWithoutRepetition(t *testing.T) {
 	if testing.Short() && !labrpc.RaceEnabled {
 		t.Skip("takes seconds; make test-all runs it")
 	}
-	binary, err := os.Executable()
-	require.NoError(t, err)
-	p := &testrun.Process{Test: "TestPanicsOnce", Binary: binary, Dir: t.TempDir()}
-	defer p.Stop()
+	p := processFor(t, "TestPanicsOnce")
 	a, err := p.Ask(order.Request{Seed: 1, Runs: 3})
 	require.NoError(t, err)
 	require.Contains(t, a.Crash, "the folder is empty")
@@ -185,9 +177,7 @@ func TestPanicWithoutRepetition(t *testing.T) {
 
 // The process that shortens a schedule ends before the search continues.
 func TestProcessOfShorteningEnds(t *testing.T) {
-	binary, err := os.Executable()
-	require.NoError(t, err)
-	p := &testrun.Process{Test: "TestThreeRequests", Binary: binary, Dir: t.TempDir()}
+	p := processFor(t, "TestThreeRequests")
 	found, err := p.Ask(order.Request{Seed: 1, Runs: 100})
 	require.NoError(t, err)
 	s := &randomSearch{found: &failing{Response: found, test: p.Test}, start: func(string) *testrun.Process { return p }}

@@ -15,7 +15,7 @@ type Progress struct {
 	began time.Time
 	quiet bool // show nothing
 
-	Done, Failed int // Invariant: failed <= done.
+	Done, Failed int // Invariant: Failed <= Done.
 	lastDrawnAt  time.Time
 }
 

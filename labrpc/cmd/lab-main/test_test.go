@@ -9,6 +9,7 @@ import (
 
 	"distlabs/labrpc/cmd/internal/build"
 	"distlabs/labrpc/cmd/internal/lab"
+	"distlabs/labrpc/cmd/internal/run"
 	"distlabs/labrpc/result"
 	"distlabs/labrpc/tool/testrun"
 )
@@ -37,7 +38,7 @@ func TestPassingSaysIfSeedsWereLeftOut(t *testing.T) {
 	var out strings.Builder
 	c := testCommand{session: sessionIn("", &out), lab: lab.Lab{Root: t.TempDir(), Name: "lab6-vote"}}
 	results := []result.Result{{Seed: 1, Passed: true}, {Seed: 2, Passed: true}}
-	c.summary.cutShort = []series{{test: "TestFurtherGenerated6A", seeds: 2, record: &testrun.Record{Results: results}}}
+	c.summary.cutShort = []run.Series{{Job: run.Job{Test: "TestFurtherGenerated6A"}, Record: &testrun.Record{Results: results}}}
 	c.printNext()
 	require.Regexp(t, `(?s)TestFurtherGenerated6A\D+2\D+20\D.* stress lab6-vote`, out.String())
 }
@@ -49,4 +50,36 @@ func TestSearchGivesSomeTimeToGeneratedTests(t *testing.T) {
 	require.Equal(t, searchTime-250*time.Millisecond, c.timeForSearch(8))
 	c.generated = generatedTime
 	require.Equal(t, searchTime*3/4, c.timeForSearch(2))
+}
+
+// ranFor returns the outcome of a test that has passed in this processor time.
+func ranFor(test string, used time.Duration) *run.Outcome {
+	return &run.Outcome{Job: run.Job{Test: test}, Record: testrun.Record{Used: used}, Best: new(result.Result), Passed: true}
+}
+
+func TestPlanSeries(t *testing.T) {
+	const ms = time.Millisecond
+	skipped, plain := ranFor("TestSkipped", ms), ranFor("TestWithoutNetwork", ms)
+	skipped.Skipped = true
+	plain.Best = nil
+	slow, quick, huge := ranFor("TestSlow", 100*ms), ranFor("TestQuick", 10*ms), ranFor("TestHuge", time.Minute)
+	ran := []*run.Outcome{slow, quick, skipped, plain, huge}
+	want := []share{{test: "TestSlow", seeds: 5}, {test: "TestQuick", seeds: maxSeeds}, {test: "TestHuge", seeds: 1}}
+	require.Equal(t, want, planSeries(ran, 1200*ms))
+}
+
+func TestGeneratedTestsHaveTheirOwnTime(t *testing.T) {
+	ran := []*run.Outcome{
+		ranFor("TestSlow", 100*time.Millisecond),
+		ranFor("TestFurtherGenerated4A", 500*time.Millisecond),
+		ranFor("TestFurtherGenerated4B", generatedTime/3),
+		ranFor("TestFurtherGeneratedWithPauses4A", 500*time.Millisecond),
+	}
+	want := []share{
+		{test: "TestSlow", seeds: 5},
+		{test: "TestFurtherGenerated4A", seeds: maxSeeds},
+		{test: "TestFurtherGenerated4B", seeds: 3},
+		{test: "TestFurtherGeneratedWithPauses4A", seeds: 1},
+	}
+	require.Equal(t, want, planSeries(ran, time.Second))
 }

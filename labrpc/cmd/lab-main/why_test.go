@@ -167,3 +167,59 @@ func TestParsePlace(t *testing.T) {
 	_, err := parsePlace("vote.go")
 	require.EqualError(t, err, "vote.go is not a valid location; expected something like FILE.go:57")
 }
+
+// All answers share the time that the student gives, and it is real time.
+func TestShare(t *testing.T) {
+	c := explainer{limit: time.Hour, began: time.Now(), spent: 2 * time.Hour}
+	require.Greater(t, c.share(why.LineTime, 3), 10*time.Minute)
+	require.LessOrEqual(t, c.share(why.LineTime, 3), 20*time.Minute)
+	c.began = c.began.Add(-2 * time.Hour)
+	require.Equal(t, minAnswerTime, c.share(why.LineTime, 3))
+
+	usual := explainer{spent: processors * time.Second}
+	require.Equal(t, (why.LineTime-time.Second)/2, usual.share(why.LineTime, 2))
+}
+
+// A search that has found nothing continues if there was little time for it.
+func TestFinalAnswers(t *testing.T) {
+	var line, page explainer
+	page.engine.First = "9A"
+	short := why.Answer{Kind: why.Nothing, Tried: why.Tried{Time: time.Second}}
+	require.False(t, line.final(&short, 4*time.Second))
+	require.True(t, line.final(&short, 2*time.Second))
+	require.True(t, page.final(&short, 4*time.Second))
+	short.Tried.Unfinished = 1
+	require.False(t, page.final(&short, time.Second))
+	require.True(t, line.final(&why.Answer{Kind: why.Stated}, time.Hour))
+}
+
+// What a heading announces follows it.
+func TestPartsHaveTheirTables(t *testing.T) {
+	c := votes(t, nil)
+	var out strings.Builder
+	c.term.Out = &out
+	st, ok := c.code.At("vote.go", 5, 0)
+	require.True(t, ok)
+	violated := &result.Failure{
+		Cause: result.Violation,
+		Rule:  "OneVote",
+		Text:  "two votes",
+		Why:   "A node votes once.",
+	}
+	raced := &result.Failure{
+		Cause:  result.Raced,
+		Text:   "two goroutines use votes at the same time",
+		Detail: []string{"vote.go:5 changes it"},
+	}
+	c.printParts([]why.Answer{
+		{Statement: st, Kind: why.Race, Failure: raced},
+		{Statement: st, Kind: why.Safety, Test: "TestVote9A", Failure: violated},
+		{Statement: st, Kind: why.Nothing, Tried: why.Tried{Tests: 3}},
+		{Statement: st, Kind: why.Unreached},
+	}, false)
+	for paragraph := range strings.SplitSeq(strings.TrimSpace(out.String()), "\n\n") {
+		heading, rest, _ := strings.Cut(paragraph, "\n")
+		require.Equal(t, strings.HasSuffix(heading, ":"), rest != "", paragraph)
+	}
+	require.NotContains(t, out.String(), violated.Why, "it is the same for several parts")
+}

@@ -1,6 +1,7 @@
 package build
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -9,8 +10,20 @@ import (
 	"strconv"
 	"sync"
 
+	"distlabs/labrpc/cmd/internal/terminal"
 	"distlabs/labrpc/files"
+	"distlabs/labrpc/tool/computer"
+	"distlabs/labrpc/tool/goversion"
 )
+
+// A Builder compiles the tests for one command. The caller must close it.
+type Builder struct {
+	Terminal *terminal.Terminal
+	TriesGo  bool // see [Builder.TryGo]
+
+	folders folders
+	trial   goTrial
+}
 
 // folders manages the folder for the tests that a command compiles. Concurrent commands use different folders,
 // so that none replaces or removes a program that another one needs.
@@ -63,8 +76,9 @@ func lockPrograms(dir string, number int) (io.Closer, error) {
 	return files.Lock(filepath.Join(dir, fmt.Sprintf("command-%d.lock", number)))
 }
 
-// close lets other commands use the folder.
-func (p *folders) close() {
+// Close lets other commands use the builder's folder.
+func (b *Builder) Close() {
+	p := &b.folders
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.lock != nil {
@@ -73,5 +87,32 @@ func (p *folders) close() {
 	p.path, p.lock = "", nil
 }
 
-// Close lets other commands use the builder's folder.
-func (b *Builder) Close() { b.folders.close() }
+// A goTrial tries a version of Go with which the course was not tested, at most once in a command.
+type goTrial struct {
+	mu     sync.Mutex // protects the fields below
+	plain  bool       // it has been tried without the race detector
+	race   bool       // and with it
+	failed bool
+}
+
+// TryGo prints a warning if the course does not work with the version of Go. If that cannot be decided, it
+// prints nothing.
+func (b *Builder) TryGo(ctx context.Context, s *Suite) {
+	t := &b.trial
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	tried := &t.plain
+	if s.Race {
+		tried = &t.race
+	}
+	if *tried || t.failed || !b.TriesGo {
+		return
+	}
+	*tried = true
+	compiler := goversion.Go{Root: s.Lab.Root, Command: s.Lab.GoCommand, Begin: func(string) {}}
+	defer computer.Compiling("a compatibility check for this Go version")()
+	err := compiler.Try(ctx, s.Race)
+	if t.failed = errors.As(err, new(*goversion.Failure)); t.failed {
+		b.Terminal.Errorf("warning: %v. Results may be wrong. %s\n", err, computer.HowToSwitch())
+	}
+}
