@@ -21,12 +21,14 @@ func TestCostlyTheGuideAddsALab(t *testing.T) {
 		t.Skip("this course already has the guide's lab")
 	}
 	root := runnertest.Root(t)
-	dir := filepath.Join(root, "out", "_guide") // Go's build cache depends on the path, so it is the same each time
+	dir := filepath.Join(root, "out", "_guide") // without .ci/in-place's mount, a fixed path lets Go reuse its builds
 	require.NoError(t, os.RemoveAll(dir))
 	t.Setenv("GIT_CONFIG_GLOBAL", os.DevNull)
 	t.Setenv("DISTLABS_EDITORIAL", "")
 	t.Setenv("MAKEFLAGS", "")
-	sh := func(script string) string { return runIn(t, dir, "bash", "-euo", "pipefail", "-c", script) }
+	sh := func(script string) string {
+		return runIn(t, root, "sh", ".ci/in-place", dir, "bash", "-euo", "pipefail", "-c", script)
+	}
 	for name := range strings.SplitSeq(runIn(t, root, "git", "ls-files", "-z", "--cached", "--others", "--exclude-standard"), "\x00") {
 		if info, err := os.Stat(filepath.Join(root, name)); err == nil && !info.IsDir() {
 			require.NoError(t, disk.WriteAll(dir, map[string][]byte{name: []byte(runnertest.ReadText(t, root, name))}))

@@ -80,7 +80,7 @@ usable         = $(filter-out !%,$(uses.$(goal)))
 right_ones     = Here, make $(goal) uses $(if $(usable),only $(subst $() ,$(comma) ,$(usable)),no variables). $(advice.$(goal))
 
 lab_list      = $(subst $(comma), ,$(typed_labs))
-check_one_lab = $(if $(and $(word 2,$(lab_list)),$(filter LAB GRADE_LAB,$(usable))),\
+check_one_lab = $(if $(and $(word 2,$(lab_list)),$(filter LAB,$(usable))),\
 	$(call stop,takes one lab at a time: write LAB=$(firstword $(lab_list))))
 
 refused       = $(strip $(foreach name,$(given),$(if $(filter !$(call singular,$(name)),$(uses.$(goal))),$(name))))

@@ -73,7 +73,7 @@ func TestMakeIgnoresNoVariable(t *testing.T) {
 		}
 	}
 	commands = append(commands, "test", "lint", "release UNDO=1")
-	values := map[string]string{"LAB": "lab3", "LABS": "lab3", "GRADE_LAB": "lab3", "PART": "2b", "PARTS": "2b"}
+	values := map[string]string{"LAB": "lab3", "LABS": "lab3", "PART": "2b", "PARTS": "2b"}
 	variables := ourVariables(t)
 	for _, command := range commands {
 		// Other tests may create these folders meanwhile, which would change the plan.
@@ -207,7 +207,7 @@ func TestMakeFollowsOrRejectsChoices(t *testing.T) {
 		{"grade LAB=4", "-lab lab4-raft -parts 4A,4E", true},
 		{"grade", "-runs 3 ", true},
 		{"grade LAB=lab4 RUNS=50 RACE=1", "-lab lab4-raft -parts 4A,4E -runs 50 -race", true},
-		{"grade RUNS=50 GRADE_RUNS=4", "ignores RUNS=50", true},
+		{"check RUNS=50 CHECK_RUNS=4", "ignores RUNS=50", true},
 		{"check", "-runs 20 ", true},
 		{"check RUNS=5", "-runs 5 ", true},
 		{"family RUNS=5", "-runs 5", true},

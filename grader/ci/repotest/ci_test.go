@@ -18,7 +18,7 @@ import (
 
 // standIns are the programs that the scripts of CI get in place of the real ones. make prints its arguments, and fails
 // if they contain $FAILING. It also runs the script $RECIPE, if there is one. go has the version $GO_VERSION, and fails
-// to test or run anything, with the output $GO_TEST. Only store/postgres and the attacks pass.
+// to test or run anything, with the output $GO_TEST.
 var standIns = map[string]string{
 	"make": `echo "make $*"; . "${RECIPE:-/dev/null}"
 		case "$*" in *"${FAILING:-nothing}"*) exit 1; esac; printf 'ok\tmade\n'`,
@@ -26,7 +26,6 @@ var standIns = map[string]string{
 	"go": `case "$*" in
 		"env GOROOT") echo "$WORK";;
 		"env GOVERSION") echo "$GO_VERSION";;
-		test*store/postgres|test*Attacks*) echo "go $*";;
 		test*|run*) echo "$GO_TEST"; exit 1;;
 		list*lab5-kvraft) printf 'distlabs/lab4-raft/raftapi\ndistlabs/lab5-kvraft\n';;
 		list*) echo "distlabs/${4#./}";;

@@ -19,6 +19,7 @@ var parsers = map[string]string{
 	"labrpc/tool/attempt/outline.go": "the stubs and a student's files, to find the parts that are begun",
 
 	"grader/runner/batch/imported.go":   "the imports of the course's packages, for the key of a run",
+	"grader/ci/testscan/testscan.go":    "our own tests, for the flags that they depend on",
 	"grader/labcheck/mutate/imports.go": "the packages that a reference imports",
 	"grader/labcheck/mutate/program.go": "correct solutions, with the exact types of everything, to change them",
 	"grader/labcheck/mutate/usual.go":   "tests, for the usual values of options",

@@ -1,12 +1,8 @@
 package repotest
 
 import (
-	"go/ast"
-	"go/parser"
-	"go/token"
 	"os/exec"
 	"path"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -14,39 +10,29 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"distlabs/grader/ci/testscan"
 	"distlabs/grader/runner/runnertest"
 )
 
 // A goTest is a command of a make target that runs tests.
 type goTest struct {
 	packages   []string // import paths
-	run, skip  *regexp.Regexp
-	short, all bool
-	race       bool
-}
-
-// A slowTest is a test, and whether it does less with -short or without -all.
-type slowTest struct {
-	name       string
+	run        *regexp.Regexp
 	short, all bool
 }
 
 // selects reports whether the command runs a test, although perhaps not all of it.
-func (c *goTest) selects(pkg string, test slowTest) bool {
-	matched := c.run == nil || c.run.MatchString(test.name)
-	skipped := c.skip != nil && c.skip.MatchString(test.name)
-	return slices.Contains(c.packages, pkg) && matched && !skipped
+func (c *goTest) selects(pkg string, test testscan.Test) bool {
+	return slices.Contains(c.packages, pkg) && (c.run == nil || c.run.MatchString(test.Name))
 }
 
-// ciJob matches a row of the table in .ci/run, with the version of Go and the targets.
-var ciJob = regexp.MustCompile(`(?m)^[a-z]+ +[12] (oldest|newest)((?: [a-z-]+)+)$`)
+// ciJob matches a row of the table in .ci/run, with its targets.
+var ciJob = regexp.MustCompile(`(?m)^[a-z]+ +[12]((?: [a-z-]+)+)$`)
 
-// ciTargets returns the targets that CI runs with the oldest or the newest version of Go.
-func ciTargets(t *testing.T, version string) (targets []string) {
+// ciTargets returns the targets that CI runs.
+func ciTargets(t *testing.T) (targets []string) {
 	for _, row := range ciJob.FindAllStringSubmatch(runnertest.ReadText(t, ".ci/run"), -1) {
-		if row[1] == version {
-			targets = append(targets, strings.Fields(row[2])...)
-		}
+		targets = append(targets, strings.Fields(row[1])...)
 	}
 	return targets
 }
@@ -57,11 +43,10 @@ func recipes(t *testing.T, targets ...string) string {
 	return output(t, "make", append([]string{"--dry-run", "--no-print-directory"}, targets...)...)
 }
 
-// The jobs with the newest Go run the commands of make test-all, and no command twice.
+// The jobs run the commands of make test-all, and no command twice.
 func TestCIRunsAllTargets(t *testing.T) {
 	runnertest.Slow(t)
 	enterRepository(t)
-	require.Contains(t, ciTargets(t, "oldest"), "test")
 	commands := func(targets ...string) (lines []string) {
 		for line := range strings.Lines(recipes(t, targets...)) {
 			if strings.HasPrefix(line, "go ") || strings.HasPrefix(line, ".ci/") && !strings.HasPrefix(line, ".ci/compile") {
@@ -70,12 +55,11 @@ func TestCIRunsAllTargets(t *testing.T) {
 		}
 		return lines
 	}
-	require.ElementsMatch(t, commands("test-all"), commands(append(ciTargets(t, "newest"), "CHECK_RUNS=2")...))
+	require.ElementsMatch(t, commands("test-all"), commands(append(ciTargets(t), "CHECK_RUNS=2")...))
 }
 
-// make test-all runs all of each test. The target test-long leaves out only the figures and what depends on -all, and it
-// uses -short only under the race detector. The names of the tests that depend on -all begin with TestCostly, by which
-// make selects them.
+// make test-all runs all of each test. The target test-long leaves out only the figures, racetest and the tests that depend
+// on -all. The names of those begin with TestCostly, by which make selects them.
 func TestEachTestHasATarget(t *testing.T) {
 	runnertest.Slow(t)
 	enterRepository(t)
@@ -87,21 +71,22 @@ func TestEachTestHasATarget(t *testing.T) {
 		if isLab || strings.Contains(pkg, "/grader/hidden/") {
 			continue // make check runs these with solutions
 		}
-		for _, test := range slowTests(t, strings.TrimPrefix(pkg, "distlabs/")) {
-			if test.name == "TestReferenceAndStubs" {
+		tests, err := testscan.Folder(strings.TrimPrefix(pkg, "distlabs/"))
+		require.NoError(t, err)
+		for _, test := range tests {
+			if test.Name == "TestReferenceAndStubs" {
 				continue // it is the part of make check that make test runs
 			}
 			found++
-			require.Equal(t, test.all, strings.HasPrefix(test.name, "TestCostly"),
-				"%s: %s depends on -all if and only if its name begins with TestCostly", pkg, test.name)
+			require.Equal(t, test.All, strings.HasPrefix(test.Name, "TestCostly"),
+				"%s: %s depends on -all if and only if its name begins with TestCostly", pkg, test.Name)
 			runsAll := func(c *goTest) bool {
-				shortened := test.short && c.short || test.all && !c.all
+				shortened := (test.Short || test.Omitted) && c.short || test.All && !c.all
 				return c.selects(pkg, test) && !shortened
 			}
-			require.True(t, slices.ContainsFunc(all, runsAll), "no target runs all of %s in %s", test.name, pkg)
-			runsMost := func(c *goTest) bool { return c.selects(pkg, test) && (!c.short || c.race) }
-			if path.Base(pkg) != "figures" {
-				require.True(t, slices.ContainsFunc(long, runsMost), "make test-long lacks %s in %s", test.name, pkg)
+			require.True(t, slices.ContainsFunc(all, runsAll), "no target runs all of %s in %s", test.Name, pkg)
+			if path.Base(pkg) != "figures" && path.Base(pkg) != "racetest" && !test.All {
+				require.True(t, slices.ContainsFunc(long, runsAll), "make test-long lacks %s in %s", test.Name, pkg)
 			}
 		}
 	}
@@ -115,13 +100,16 @@ func output(t *testing.T, program string, args ...string) string {
 	return string(out)
 }
 
-// testCommands returns the go test commands of a target. It ignores those of a script, such as .ci/test. It fails
-// unless the target also checks the labs with their mutants and variants.
+// timing matches the command that records the times of a go test command.
+var timing = regexp.MustCompile(`^go run \./grader/ci/slowest \S+ `)
+
+// testCommands returns the go test commands of a target. It fails unless the target also checks the labs with their
+// mutants and variants.
 func testCommands(t *testing.T, target string) (commands []*goTest) {
 	lines := recipes(t, target)
 	require.Regexp(t, `(?m)^go run \./grader check +-runs 2 -o `, lines)
 	for line := range strings.Lines(lines) {
-		line = strings.TrimPrefix(line, "go run ./grader/ci/slowest ")
+		line = timing.ReplaceAllString(strings.Replace(line, ".ci/test ", "go test -short ", 1), "")
 		rest, ok := strings.CutPrefix(strings.TrimSpace(line), "go test ")
 		if !ok || strings.HasPrefix(rest, "-C ") { // in another module
 			continue
@@ -131,18 +119,12 @@ func testCommands(t *testing.T, target string) (commands []*goTest) {
 			switch word := words[0]; {
 			case word == "-short":
 				c.short = true
-			case word == "-race":
-				c.race = true
 			case word == "-all":
 				c.all = true
-			case word == "-run", word == "-skip", word == "-timeout", word == "-p":
-				value := strings.Trim(words[1], "'")
-				switch word {
-				case "-run":
-					c.run = regexp.MustCompile(value)
-				case "-skip":
-					c.skip = regexp.MustCompile(value)
-				}
+			case word == "-run":
+				c.run = regexp.MustCompile(strings.Trim(words[1], "'"))
+				words = words[1:]
+			case word == "-timeout", word == "-p":
 				words = words[1:]
 			case !strings.HasPrefix(word, "-"):
 				patterns = append(patterns, word)
@@ -153,47 +135,4 @@ func testCommands(t *testing.T, target string) (commands []*goTest) {
 	}
 	require.NotEmpty(t, commands)
 	return commands
-}
-
-// slowTests returns the tests of a folder. They may depend on the flags in functions that they call.
-func slowTests(t *testing.T, dir string) (tests []slowTest) {
-	files, err := filepath.Glob(filepath.Join(dir, "*_test.go"))
-	require.NoError(t, err)
-	functions := make(map[string]*ast.FuncDecl)
-	for _, name := range files {
-		file, err := parser.ParseFile(token.NewFileSet(), name, nil, parser.SkipObjectResolution)
-		require.NoError(t, err)
-		for _, decl := range file.Decls {
-			if f, ok := decl.(*ast.FuncDecl); ok && f.Recv == nil {
-				functions[f.Name.Name] = f
-			}
-		}
-	}
-	for name, f := range functions {
-		if !strings.HasPrefix(name, "Test") || name == "TestMain" {
-			continue
-		}
-		test := slowTest{name: name}
-		seen := map[string]bool{name: true}
-		var look func(n ast.Node) bool
-		look = func(n ast.Node) bool {
-			switch n := n.(type) {
-			case *ast.SelectorExpr:
-				if x, ok := n.X.(*ast.Ident); ok {
-					use := x.Name + "." + n.Sel.Name
-					test.short = test.short || use == "testing.Short" || use == "runnertest.Slow"
-					test.all = test.all || use == "runnertest.All" || use == "runnertest.Costly" || use == "runnertest.Few"
-				}
-			case *ast.Ident:
-				if called := functions[n.Name]; called != nil && !seen[n.Name] {
-					seen[n.Name] = true
-					ast.Inspect(called.Body, look)
-				}
-			}
-			return true
-		}
-		ast.Inspect(f.Body, look)
-		tests = append(tests, test)
-	}
-	return tests
 }

@@ -1,6 +1,7 @@
-// Slowest runs a go test command, and then lists its ten slowest tests, so that we can see where CI's time goes.
+// Slowest runs a go test command, and then lists its twenty slowest tests, so that we can see where CI's time goes.
+// It writes the times of all tests and subtests to a file.
 //
-//	go run ./grader/ci/slowest go test -json ./grader/...
+//	go run ./grader/ci/slowest out/times.tsv go test -json ./grader/...
 //
 // Like go test without -json, it prints the result of each package and the output of the tests that didn't pass. It
 // fails if the command does.
@@ -19,7 +20,7 @@ import (
 	"strings"
 )
 
-const listed = 10
+const listed = 20
 
 func main() {
 	if err := run(os.Args[1:], os.Stdout); err != nil {
@@ -28,11 +29,11 @@ func main() {
 	}
 }
 
-func run(command []string, out io.Writer) error {
-	if len(command) == 0 {
-		return errors.New("missing command, such as: go test -json ./grader")
+func run(args []string, out io.Writer) error {
+	if len(args) < 2 {
+		return errors.New("missing file and command, such as: out/times.tsv go test -json ./grader")
 	}
-	cmd := exec.Command(command[0], command[1:]...)
+	cmd := exec.Command(args[1], args[2:]...)
 	cmd.Stderr = os.Stderr
 	events, err := cmd.StdoutPipe()
 	if err != nil {
@@ -41,8 +42,13 @@ func run(command []string, out io.Writer) error {
 	if err := cmd.Start(); err != nil {
 		return err
 	}
-	printSlowest(out, printResults(out, events))
-	return cmd.Wait()
+	tests := printResults(out, events)
+	printSlowest(out, tests)
+	var table []byte
+	for _, test := range tests {
+		table = fmt.Appendf(table, "%.2f\t%s\t%s\n", test.Elapsed, test.Package, test.Test)
+	}
+	return errors.Join(cmd.Wait(), os.WriteFile(args[0], table, 0o666))
 }
 
 // An event is a line of go test -json; see go doc test2json.

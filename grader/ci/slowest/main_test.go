@@ -3,6 +3,8 @@ package main
 import (
 	"fmt"
 	"io"
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -25,22 +27,26 @@ func TestOnlyTheOutputOfPassingTestsIsHidden(t *testing.T) {
 	require.Equal(t, "not JSON\nsyntax error\nwrong\nFAIL\ta\nnever ends\n", out.String())
 }
 
-func TestTheTenSlowestAreListed(t *testing.T) {
+func TestTheTwentySlowestAreListed(t *testing.T) {
 	tests := []event{
 		{Test: "TestSerial/a", Elapsed: 50},
 		{Test: "TestSerial", Elapsed: 50},
 		{Test: "TestParallel/a", Elapsed: 60},
 		{Test: "TestParallel"},
 	}
-	for i := range 12 {
+	for i := range 22 {
 		tests = append(tests, event{Test: fmt.Sprint("Test", i), Elapsed: float64(i)})
 	}
 	var out strings.Builder
 	printSlowest(&out, tests)
-	require.Regexp(t, `:\n +60.0 s +TestParallel/a\n +50.0 s +TestSerial\n(.* Test\d+\n){7}.* Test4\n$`, out.String())
+	require.Regexp(t, `:\n +60.0 s +TestParallel/a\n +50.0 s +TestSerial\n(.* Test\d+\n){17}.* Test4\n$`, out.String())
 }
 
 func TestTheCommandDecidesTheResult(t *testing.T) {
-	require.NoError(t, run([]string{"go", "version"}, io.Discard))
-	require.Error(t, run([]string{"go", "nonsense"}, io.Discard))
+	file := filepath.Join(t.TempDir(), "times.tsv")
+	require.Error(t, run([]string{file, "go", "nonsense"}, io.Discard))
+	require.NoError(t, run([]string{file, "echo", `{"Action":"pass","Package":"a","Test":"TestA","Elapsed":1.5}`}, io.Discard))
+	times, err := os.ReadFile(file)
+	require.NoError(t, err)
+	require.Equal(t, "1.50\ta\tTestA\n", string(times))
 }

@@ -9,7 +9,7 @@ import (
 )
 
 // axeFile is where make axe installs axe-core, below the folder of the course.
-const axeFile = "out/axe/node_modules/axe-core/axe.min.js"
+const axeFile = "out/_npm/node_modules/axe-core/axe.min.js"
 
 // An Auditor finds barriers to accessibility in pages, with axe-core.
 type Auditor struct{ script string }

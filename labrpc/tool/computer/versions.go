@@ -8,7 +8,7 @@ import (
 )
 
 // Tested is the version of Go that the course is written for and tested with. CI reads it from this line.
-var Tested = "go1.27.5"
+const Tested = "go1.27.5"
 
 // IsTested reports whether a version, as go env prints it, differs from [Tested] at most in its patch number. A release
 // candidate is untested, and so is a Go with experiments ("go1.27.1-X:simd").

@@ -1,0 +1,57 @@
+import js from "@eslint/js";
+import globals from "globals";
+
+// These files are exempt. Remove a file from the list once it passes, and never add one.
+const exempt = [
+  "grader/release/site/lesson.js",
+  "grader/release/site/query.js",
+  "grader/release/site/ranking.js",
+  "grader/release/site/search.js",
+  "grader/report/command.js",
+  "grader/report/filter.js",
+  "grader/report/handout/enlarge.js",
+  "grader/report/handout/unfold.js",
+  "grader/report/neighbours.js",
+  "grader/report/table.js",
+  "grader/report/unfold.js",
+  "lab2-election/live/page.js",
+  "lab3-chord/live/page.js",
+  "lab5-kvraft/live/page.js",
+  "labrpc/cmd/lab-cluster/page/cluster.js",
+  "labrpc/cmd/lab-debug/page/debug.js",
+  "labrpc/cmd/lab-debug/page/parts/messages.js",
+  "labrpc/cmd/lab-debug/page/parts/run.js",
+  "labrpc/cmd/lab-debug/page/parts/steps.js",
+  "labrpc/stage/page/cycle.js",
+  "labrpc/stage/page/elements.js",
+  "labrpc/stage/page/fields.js",
+  "labrpc/stage/page/focus.js",
+  "labrpc/stage/page/named.js",
+  "labrpc/stage/page/player.js",
+  "labrpc/stage/page/rows.js",
+  "labrpc/stage/page/scene.js",
+  "labrpc/stage/page/stage.js",
+  "labrpc/tool/localpage/page/dom.js",
+  "labrpc/tool/localpage/page/nodes.js",
+  "labrpc/tool/localpage/page/server.js",
+  "labrpc/trace/page/colours.js",
+  "labrpc/trace/page/data.js",
+  "labrpc/trace/page/draw.js",
+  "labrpc/trace/page/filter.js",
+  "labrpc/trace/page/fold.js",
+  "labrpc/trace/page/inspect.js",
+  "labrpc/trace/page/layout.js",
+  "labrpc/trace/page/legend.js",
+  "labrpc/trace/page/moments.js",
+  "labrpc/trace/page/overview.js",
+  "labrpc/trace/page/start.js",
+  "labrpc/trace/page/thin.js",
+  "labrpc/trace/page/view.js",
+];
+
+export default [
+  { ignores: ["out/", ...exempt] },
+  js.configs.recommended,
+  // A page's scripts share one scope. Name what a file uses or provides in a /* global */ or /* exported */ comment.
+  { files: ["**/*.js"], languageOptions: { sourceType: "script", globals: globals.browser } },
+];
