@@ -26,11 +26,12 @@ func pagesIn(t *testing.T, dir string) []string {
 	return pages
 }
 
-// staffPages returns the paths of the READMEs, the instructor's manual, its reference and the maintainers' pages.
+// staffPages returns the paths of the READMEs, the instructor's manual, its reference, the maintainers' pages,
+// and the rubrics and model designs.
 func staffPages(t *testing.T) []string {
 	t.Helper()
 	readmes := []string{"README.md", "solutions/README.md"}
-	return slices.Concat(readmes, pagesIn(t, "grader/docs"), pagesIn(t, "grader/docs/*"))
+	return slices.Concat(readmes, pagesIn(t, "grader/docs"), pagesIn(t, "grader/docs/*"), pagesIn(t, "solutions/*/designs"))
 }
 
 // countWords counts the words in some pages. wc -w gives the same number, except that in some locales it skips symbols
