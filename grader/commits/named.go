@@ -20,7 +20,7 @@ func (t timeline) forOneCommit() Decision {
 		d.Doubts = append(d.Doubts, t.newerWork(d.Options[0])...)
 	}
 	if t.Rule == Better && t.Unreadable == "" {
-		d.OnTime = t.earlierOnTimeWork()
+		d.Earlier = t.earlierOnTimeWork()
 	}
 	if t.Rule.TakesNewest() {
 		d.Unmerged = t.unmergedBranches()

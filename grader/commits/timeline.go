@@ -31,6 +31,8 @@ type Facts struct {
 	Graded     History
 	IsPersonal bool      // the staff forced the commit for this student alone
 	HandedIn   time.Time // the time in the staff's list, or zero
+
+	Finals []Final // nil unless [Rule.KeepsFinals]; Graph contains those that can still be read
 }
 
 // A Decision lists the commits that count, and the second possibilities.
@@ -39,8 +41,9 @@ type Decision struct {
 	Options []Option
 	Doubts  []Doubt
 
-	// OnTime lists the on-time commits that count besides Options under the rule [Better], in every possibility.
-	OnTime []Option
+	// Earlier lists the commits that count besides Options in every possibility, the earliest first: those of earlier
+	// final grades, and the on-time commits under the rule [Better].
+	Earlier []Option
 
 	Ignored  Ref      // the newest work that the rule ignores; may be zero
 	Unmerged []Branch // the branches with work that the default branch never had
@@ -63,7 +66,10 @@ func Decide(f Facts) (d Decision) {
 	default:
 		d = t.forOneCommit()
 	}
-	d.Doubts = append(t.doubtsAboutClone(), d.Doubts...)
+	finals, lost := t.finalOptions(slices.Concat(d.Earlier, d.Options))
+	d.Earlier = append(d.Earlier, finals...)
+	slices.SortStableFunc(d.Earlier, func(a, b Option) int { return a.At.Compare(b.At) })
+	d.Doubts = slices.Concat(t.doubtsAboutClone(), d.Doubts, lost)
 	return d
 }
 

@@ -46,16 +46,21 @@ func TestTheBestCommitCounts(t *testing.T) {
 			s := newGitStudent(t, toy, random)
 			reused := t.TempDir()
 			pushed, extension := 0, 0
+			var finals []string // the commits behind the final grades in that folder
 			for pushed < len(s.history) {
 				pushed = min(len(s.history), pushed+2+random.IntN(5))
 				extension += random.IntN(3) / 2
 				s.work.Git("reset", "-q", "--hard", s.history[pushed-1].id)
 				deadline := gitDeadline.AddDate(0, 0, extension)
-				want, points := s.bruteForce(s.history[:pushed], deadline)
-				for _, out := range []string{reused, t.TempDir()} {
+				for out, kept := range map[string][]string{reused: finals, t.TempDir(): nil} {
+					want, points := s.bruteForce(s.history[:pushed], deadline, kept...)
 					g, graded := s.grade(out, extension)
+					if out == reused && !g.Provisional {
+						finals = append(finals, g.Commit)
+					}
 					require.Equal(t, points, g.Points)
-					require.Equal(t, want.id, g.Commit)
+					require.Equal(t, want.code, s.history[slices.IndexFunc(s.history, func(c pushedCommit) bool { return c.id == g.Commit })].code)
+					require.True(t, out == reused || want.id == g.Commit)
 					require.Len(t, slices.Compact(slices.Sorted(slices.Values(graded))), len(graded), "files were graded twice")
 					for _, d := range choose.OpenDoubts(g) {
 						// The real clock is years past the deadline, so every new commit was missing when it was due.
@@ -323,15 +328,18 @@ func (s *gitStudent) isClosed(at, deadline time.Time) bool {
 	return s.lab.Late.Until > 0 && at.After(deadline.Add(s.lab.Late.Until))
 }
 
-// bruteForce applies the rule in the syllabus without skipping any candidates.
-func (s *gitStudent) bruteForce(history []pushedCommit, deadline time.Time) (best pushedCommit, points int) {
+// bruteForce applies the rule in the syllabus without skipping any candidates. finals lists the commits that have had a
+// final grade.
+func (s *gitStudent) bruteForce(history []pushedCommit, deadline time.Time, finals ...string) (best pushedCommit, points int) {
 	late := s.lab.Late
 	points = -1
+	replacedAt := -1 // the penalty of the best commit, if only an earlier grade makes it a candidate
 	history = slices.DeleteFunc(slices.Clone(history), func(c pushedCommit) bool { return s.isClosed(c.at, deadline) })
 	for i, c := range history {
 		days := s.lateDays(c, deadline)
 		isPastLimit := late.Most > 0 && (days-1)*late.PerDay >= late.Most
-		if i < len(history)-1 && (isPastLimit || s.lateDays(history[i+1], deadline) == days) {
+		isReplaced := i < len(history)-1 && (isPastLimit || s.lateDays(history[i+1], deadline) == days)
+		if isReplaced && !slices.Contains(finals, c.id) {
 			continue
 		}
 		penalty := days * late.PerDay
@@ -344,8 +352,11 @@ func (s *gitStudent) bruteForce(history []pushedCommit, deadline time.Time) (bes
 				earned += test.Points
 			}
 		}
-		if max(0, earned) > points {
-			best, points = c, max(0, earned)
+		if max(0, earned) > points || max(0, earned) == points && penalty == replacedAt && c.code != best.code {
+			best, points, replacedAt = c, max(0, earned), -1
+			if isReplaced {
+				replacedAt = penalty
+			}
 		}
 	}
 	return best, max(0, points)

@@ -3,7 +3,6 @@ package grading
 import (
 	"slices"
 
-	"distlabs/grader/commits"
 	"distlabs/grader/intake"
 	"distlabs/grader/intake/class"
 	"distlabs/grader/marks"
@@ -48,7 +47,7 @@ func (ch chooser) Choose(src intake.Source, grade func(intake.Source) *marks.Gra
 		r.Counted = slices.IndexFunc(r.Candidates, func(c marks.Candidate) bool { return c.Scores != nil })
 	}
 	g := grades[&r.Candidates[r.Counted]]
-	if last := len(r.Candidates) - 1; r.Rule == commits.Better && isMoreComplete(grades[&r.Candidates[last]], g) {
+	if last := len(r.Candidates) - 1; r.Rule.TakesNewest() && isMoreComplete(grades[&r.Candidates[last]], g) {
 		r.Counted, g = last, grades[&r.Candidates[last]]
 	}
 	r.KeepKeys(g)

@@ -45,6 +45,9 @@ type modelTeam struct {
 type modelVersion struct {
 	at    time.Time
 	fails []string
+
+	isBlank  bool // it has only the stubs
+	wasFinal bool // a final grade was based on it
 }
 
 // A modelGrade is what a student gets at one deadline.
@@ -86,7 +89,7 @@ func drawTerm(random *rand.Rand, isGit bool) *modelTerm {
 	return m
 }
 
-// drawVersions returns an upload, or some commits of which the first is days early.
+// drawVersions returns an upload, or some commits of which the first is days early unless it is blank.
 func (d *modelDeadline) drawVersions(random *rand.Rand, isGit bool) (all []modelVersion) {
 	version := func(day int, failing float64) modelVersion {
 		v := modelVersion{at: d.at.AddDate(0, 0, day).Add(-5 * time.Hour)}
@@ -97,13 +100,20 @@ func (d *modelDeadline) drawVersions(random *rand.Rand, isGit bool) (all []model
 		}
 		return v
 	}
-	if !isGit {
-		return []modelVersion{version([]int{0, 0, 1, 1, 2, 2, 3, 5}[random.IntN(8)], 0.2)}
+	first := -4
+	switch {
+	case random.IntN(5) == 0:
+		first = 1 + random.IntN(2)
+		all = append(all, version(first, 1))
+		all[0].isBlank = true
+	case isGit:
+		all = append(all, version(first, 0.5))
+	default:
+		all = append(all, version([]int{0, 0, 1, 1, 2, 2, 3, 5}[random.IntN(8)], 0.2))
 	}
-	all = append(all, version(-4, 0.7))
-	for day := range 6 {
-		if random.IntN(3) == 0 {
-			all = append(all, version(day, 0.3))
+	for day := max(0, first+1); isGit && day < 6; day++ {
+		if random.IntN(5) < 2 {
+			all = append(all, version(day, []float64{0.2, 0.3, 1}[random.IntN(3)])) // work on the next part may break everything
 		}
 	}
 	return all
@@ -151,12 +161,21 @@ func (m *modelTerm) grades() (all []map[string]modelGrade) {
 	return all
 }
 
-// best returns the result of the version that counts: the best among the last ones of each day, or the earliest in a tie.
+// period returns the same number for the late days that can't differ in their penalty.
+func (m *modelTerm) period(d *modelDeadline, days int) int {
+	if m.until > 0 && days > m.until || m.perDay == 0 {
+		return days
+	}
+	return min(days, d.limit+(100+m.perDay-1)/m.perDay+1)
+}
+
+// best returns the result of the version that counts. That is the best among the last ones of each period and those that
+// were final, or the earliest in a tie.
 func (m *modelTerm) best(d *modelDeadline, team *modelTeam, allowed int) (best, used int) {
 	best = -1
 	for i, v := range team.versions {
 		days := d.lateDays(team, v)
-		if i+1 < len(team.versions) && d.lateDays(team, team.versions[i+1]) == days {
+		if i+1 < len(team.versions) && m.period(d, d.lateDays(team, team.versions[i+1])) == m.period(d, days) && !v.wasFinal {
 			continue
 		}
 		points := min(d.style, team.style)
@@ -166,9 +185,13 @@ func (m *modelTerm) best(d *modelDeadline, team *modelTeam, allowed int) (best, 
 			}
 		}
 		free := min(days, allowed)
-		points = max(0, points-m.perDay*(days-free))
-		if m.until > 0 && days > m.until || m.perDay == 0 && days > free {
+		switch {
+		case m.until > 0 && days > m.until, m.perDay == 0 && days > free:
 			points, free = 0, 0
+		case v.isBlank && d.limit > 0:
+			free = 0
+		default:
+			points = max(0, points-m.perDay*(days-free))
 		}
 		if points > best {
 			best, used = points, free

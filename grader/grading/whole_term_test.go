@@ -92,6 +92,9 @@ func (w *wholeTerm) submit(dir string, d *modelDeadline, team *modelTeam) {
 		fmt.Fprintf(&history, "commit refs/heads/main\ncommitter A <a@example.org> %d +0000\ndata 0\n", v.at.Unix())
 		for _, name := range names[1:] {
 			text := fmt.Sprintf("package %s\n\nconst %s = %q\n", names[0], name[:4], fmt.Sprint(i, v.fails))
+			if v.isBlank {
+				text = runnertest.ReadText(w.T, w.course.Path(d.lab+"/"+name))
+			}
 			fmt.Fprintf(&history, "M 644 inline %s/%s\ndata %d\n%s\n", d.lab, name, len(text), text)
 			if !w.isGit {
 				intaketest.Write(w.T, dir, map[string]string{name: text})
@@ -210,15 +213,17 @@ func (w *wholeTerm) grade(i int) {
 func (w *wholeTerm) score(lab *marks.Lab, src intake.Source) *marks.Grade {
 	sub, err := w.course.Read(src, lab)
 	require.NoError(w, err)
+	code := string(sub.Files["greet.go"]) + string(sub.Files["sign.go"])
+	isBlank := !strings.Contains(code, "const gree") && !strings.Contains(code, "const sign")
 	results := make(marks.Results)
 	for test := range lab.Tests() {
 		results[test.Name] = []marks.Outcome{{Verdict: marks.Pass}}
-		if strings.Contains(string(sub.Files["greet.go"])+string(sub.Files["sign.go"]), test.Name) {
+		if isBlank || strings.Contains(code, test.Name) {
 			results[test.Name][0].Verdict = marks.Fail
 		}
 	}
 	g := marks.Score(lab, sub.Submitted(), marks.Plan{Runs: 1}, nil, results, nil)
-	g.ID, g.People, g.Keys = src.ID, src.People, src.Keys
+	g.ID, g.People, g.Keys, g.AllStubs = src.ID, src.People, src.Keys, isBlank
 	if sub.Commit != nil {
 		g.Commit, src = sub.Commit.ID, src.AtCommit(*sub.Commit)
 	}
@@ -227,7 +232,7 @@ func (w *wholeTerm) score(lab *marks.Lab, src intake.Source) *marks.Grade {
 }
 
 // answer confirms the points wherever the model agrees with the report: work after the closing time, a lower grade, and a
-// mark for other files. It never accepts an unknown number of free days.
+// mark for other files or for stubs. It never accepts an unknown number of free days.
 func (w *wholeTerm) answer(i int) {
 	for range 3 * len(w.students) {
 		stored, err := Open(w.course, w.path("out", i))
@@ -237,7 +242,7 @@ func (w *wholeTerm) answer(i int) {
 		students := review.Assess(facts).Students
 		j := slices.IndexFunc(students, func(s *review.Student) bool {
 			cause, _ := s.Hold()
-			return slices.Contains([]review.Cause{"after-closing", "fallen", "doubt/old-mark", "missed-by-class"}, cause)
+			return slices.Contains([]review.Cause{"after-closing", "fallen", "doubt/old-mark", "mark-for-stubs", "missed-by-class"}, cause)
 		})
 		if j < 0 {
 			return
@@ -276,6 +281,24 @@ func (w *wholeTerm) refreshAndCheck(changed int) {
 			if row["free_days_left"] != "" {
 				require.Equal(w, fmt.Sprint(want.left), row["free_days_left"], where)
 			}
+		}
+	}
+	w.noteFinalCommits()
+}
+
+// noteFinalCommits tells the model which commits are behind the final grades, even in reports that are out of date.
+func (w *wholeTerm) noteFinalCommits() {
+	for i, d := range w.deadlines {
+		if !w.isGit || !disk.Exists(w.path("out", i)) {
+			continue
+		}
+		grades, err := Grades(w.path("out", i))
+		require.NoError(w, err)
+		for _, g := range grades {
+			team := d.teams[slices.IndexFunc(d.teams, func(team *modelTeam) bool { return team.name == g.Student })]
+			at := g.Choice.Candidates[g.Choice.Counted].Commit.At
+			v := &team.versions[slices.IndexFunc(team.versions, func(v modelVersion) bool { return v.at.Equal(at) })]
+			v.wasFinal = v.wasFinal || !g.Provisional
 		}
 	}
 }

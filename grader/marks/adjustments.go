@@ -143,10 +143,12 @@ func (c Charge) AndFreeDays() string {
 func (g *Grade) Net() Net { return Net{g.Points, g.Charge()} }
 
 // NetIf returns what the grade would be worth with another charge.
-func (g *Grade) NetIf(c Charge) Net { return c.On(g.afterCorrection(g.Subtotal())) }
+func (g *Grade) NetIf(c Charge) Net { return g.owes(c).On(g.afterCorrection(g.Subtotal())) }
 
 // AtMostIf is like [Grade.NetIf], but assumes that the grade gets its withheld points.
-func (g *Grade) AtMostIf(c Charge) Net { return c.On(g.afterCorrection(g.Subtotal() + g.Withheld)) }
+func (g *Grade) AtMostIf(c Charge) Net {
+	return g.owes(c).On(g.afterCorrection(g.Subtotal() + g.Withheld))
+}
 
 // GainIf returns a positive number if another charge would improve the grade, a negative number if it would make the
 // grade worse, and otherwise 0.

@@ -99,9 +99,9 @@ func whyItCounts(g *marks.Grade) string {
 		return ", but it earns no points because its work came after the closing time"
 	case g.Withheld > 0 || slices.ContainsFunc(c.Candidates, scoresMore):
 		return ", but your grade isn't final yet"
-	case c.Rule == commits.Better && c.Counted < len(c.Candidates)-1:
+	case c.Rule.TakesNewest() && c.Counted < len(c.Candidates)-1:
 		return ", because your newest commit doesn't earn more"
-	case c.Rule == commits.Better:
+	case c.Rule.TakesNewest():
 		return ", because it gives you the best score"
 	case slices.ContainsFunc(c.Candidates[c.Counted+1:], scoresSame):
 		return ", because it is the earliest commit with your best score after any late penalty"
@@ -110,7 +110,7 @@ func whyItCounts(g *marks.Grade) string {
 }
 
 func afterPenalty(c marks.Candidate) string {
-	if c.Penalty == 0 {
+	if c.Charge().Cost == 0 {
 		return c.Charge().AndFreeDays()
 	}
 	return fmt.Sprintf("%s after its %d-point late penalty", c.Charge().AndFreeDays(), c.Penalty)

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"distlabs/grader/commits"
 	"distlabs/grader/grading"
 	"distlabs/grader/intake/deadline"
 	"distlabs/grader/internal/calendar"
@@ -102,13 +103,12 @@ type timingChange struct {
 	newRule      marks.Late
 	oldDeadline  time.Time   // zero if there was none
 	newDeadlines []time.Time // several if the parts are no longer due together; none if the deadline hasn't moved
-	hasFreeDays  bool
 }
 
 func timingToday(course *runner.Course, s *grading.Stored) timingChange {
 	parts := s.Lab.PartNames()
 	today := optionsToday(course, s, parts)
-	t := timingChange{gradedAt: s.When, oldRule: s.Lab.Late, newRule: s.Lab.Late, hasFreeDays: today.Settings.Budget() > 0}
+	t := timingChange{gradedAt: s.When, oldRule: s.Lab.Late, newRule: s.Lab.Late}
 	if lab, err := today.GradedLab(course); err == nil { // otherwise labs.go no longer has one of the parts
 		t.newRule = lab.Late
 	}
@@ -141,6 +141,7 @@ func (t timingChange) isChanged() bool {
 func (t timingChange) affects(student review.Standing) bool {
 	g := student.Grade
 	isReopened := slices.ContainsFunc(t.newDeadlines, func(at time.Time) bool { return at.After(t.gradedAt) })
+	isPostponed := slices.ContainsFunc(t.newDeadlines, t.oldDeadline.Before)
 	mayHaveBetterCommit := g.Choice != nil && !choose.HasFullPoints(g)
 	switch {
 	case !t.isChanged():
@@ -151,8 +152,8 @@ func (t timingChange) affects(student review.Standing) bool {
 		return true
 	case g.Lateness == nil:
 		return false
-	case t.hasFreeDays && t.couldReplaceCommit(g):
-		return true
+	case g.Choice != nil && g.Choice.Rule == commits.OnTime && g.Choice.Newer.ID != "" && isPostponed:
+		return true // the newer commit may now be the last one before the deadline
 	}
 	own := g.Timing()
 	if own.At.IsZero() {
@@ -163,15 +164,6 @@ func (t timingChange) affects(student review.Standing) bool {
 		mayUseMoreDays := now.Days > now.Free && t.newRule.FreeLimit > t.oldRule.FreeLimit
 		return g.GainIf(now) != 0 || now.Days > 0 && mayHaveBetterCommit || mayUseMoreDays
 	})
-}
-
-// couldReplaceCommit reports whether a moved deadline could put a later commit into the same period as the one that counts.
-// Only the last commit of a period is graded, so even work with full points could then need free days.
-func (t timingChange) couldReplaceCommit(g *marks.Grade) bool {
-	if g.Choice == nil || g.Choice.Counted == len(g.Choice.Candidates)-1 && g.Choice.Newer.ID == "" {
-		return false
-	}
-	return slices.ContainsFunc(t.newDeadlines, func(at time.Time) bool { return at.After(t.oldDeadline) || g.Lateness.Late })
 }
 
 // deadlinesInsteadOf returns the deadlines that could replace a student's own. The report doesn't show whether an

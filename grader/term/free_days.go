@@ -3,6 +3,7 @@ package term
 import (
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 
 	"distlabs/grader/grading"
@@ -78,6 +79,29 @@ func rebalance(ctx context.Context, course *runner.Course, out string) (*review.
 	return stored.Rebalance(func(rec *record.Record) []marks.Balance {
 		return newShelf(course).balancesIn(stored.State, stored.Lab, rec, nil)
 	})
+}
+
+// holdNewGradesByHand holds the students whose grade by hand only a newer gradebook shows, if it changes their free days
+// and they have used any at a later deadline.
+func (s *shelf) holdNewGradesByHand(report *grading.Stored, stored *record.Record, students []review.Standing) {
+	for i, student := range students {
+		was, now := stored.ByKey(student.Recorded.Key), student.Recorded.FreeDays
+		if student.ByHand == nil || now == nil || was == nil || was.FreeDays == nil {
+			continue
+		}
+		usesDays := func(other *record.Student) bool {
+			return other.FreeDays != nil && other.FreeDays.Used > 0 && other.Identity().AcrossAssignments().Is(student.Person)
+		}
+		isAffected := func(r *dayReport) bool {
+			return r != nil && byDeadline(r, &dayReport{State: report.State}) > 0 && slices.ContainsFunc(r.record.Students, usesDays)
+		}
+		mayUseMore := !was.FreeDays.IsHeld && (now.IsHeld || now.Used > was.FreeDays.Used)
+		if mayUseMore && slices.ContainsFunc(slices.Collect(maps.Values(s.reports)), isAffected) {
+			students[i].ByHand = nil
+			students[i].Open = fmt.Sprintf("the grade was entered by hand, and its work may have used free days that a later "+
+				"lab relies on. Give the report the new gradebook: %s override -r %s -roster FILE", format.Grader(), format.Quote(report.Out))
+		}
+	}
 }
 
 // holdNewExcuses holds the students whom only a newer gradebook excuses, if the stored report has charged them free days.

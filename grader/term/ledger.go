@@ -52,7 +52,7 @@ func (v view) balances(lab *marks.Lab, students []people.Person) []marks.Balance
 	}
 	all := l.balances(students)
 	if own != nil && l.add(v, *own, labs, lab) {
-		for i, used := range l.usedAt(len(l.deadlines)-1, l.link(students)) {
+		for i, used := range l.usedAt(len(l.deadlines)-1, students, l.link(students)) {
 			all[i].Shared = used.Span
 		}
 	}
@@ -157,7 +157,7 @@ func (l *ledger) balances(students []people.Person) []marks.Balance {
 	all := slices.Repeat([]marks.Balance{{Before: marks.Exactly(l.budget)}}, len(students))
 	accounts := l.link(students)
 	for deadline := range l.deadlines {
-		for i, used := range l.usedAt(deadline, accounts) {
+		for i, used := range l.usedAt(deadline, students, accounts) {
 			b := &all[i]
 			if b.Before = b.Before.Minus(used.Span); b.Before.IsExact() {
 				b.Why = ""
@@ -169,16 +169,16 @@ func (l *ledger) balances(students []people.Person) []marks.Balance {
 	return all
 }
 
-// usedAt returns the days that a class's accounts have used at the deadline with an index. A deadline is charged once,
+// usedAt returns the days that a class's students, who have some accounts, have used at the deadline with an index. A deadline is charged once,
 // even if its parts are in several reports.
-func (l *ledger) usedAt(deadline int, accounts []int) []days {
+func (l *ledger) usedAt(deadline int, students []people.Person, accounts []int) []days {
 	all := make([]days, len(accounts))
 	for _, u := range l.deadlines[deadline] {
 		leavers := u.leavers(accounts)
 		for i, account := range accounts {
 			d, isListed := u.accounts[account]
 			if !isListed {
-				d = l.ifUnlisted(u, account, leavers)
+				d = l.ifUnlisted(u, students[i], account, leavers)
 			}
 			if all[i].Span = all[i].Max(d.Span); all[i].IsExact() {
 				all[i].why = ""
@@ -206,9 +206,15 @@ func (u usage) leavers(class []int) (found []int) {
 }
 
 // ifUnlisted returns the days of a student who is in no report on a part. The student may be any of the leavers under
-// another name, unless some report lists both. A fresh budget would reward a change of name.
-func (l *ledger) ifUnlisted(u usage, account int, leavers []int) days {
+// another name, unless some report lists both, or their identifiers differ. A fresh budget would reward a change of name.
+func (l *ledger) ifUnlisted(u usage, student people.Person, account int, leavers []int) days {
+	if account >= 0 {
+		student = student.Merge(l.accounts[account])
+	}
 	for _, other := range leavers {
+		if areDifferent(student.AcrossAssignments(), l.accounts[other]) {
+			continue
+		}
 		listsOther := func(r *dayReport) bool { return slices.Contains(l.reportsOf[other], r) }
 		if u.others.IsExact() && (account < 0 || !slices.ContainsFunc(l.reportsOf[account], listsOther)) {
 			why := fmt.Sprintf("the student isn't in the report %s, unless it lists them under another name", u.name)
@@ -216,4 +222,10 @@ func (l *ledger) ifUnlisted(u usage, account int, leavers []int) days {
 		}
 	}
 	return u.others
+}
+
+// areDifferent reports whether an identifier of the same kind differs, and none agrees. Logins and addresses can change,
+// so they don't tell two students with the same name apart.
+func areDifferent(a, b people.Person) bool {
+	return !a.Shares(b) && (a.Contradicts(b) || a.Differs(b) && people.Compare(a, b) == people.Different)
 }

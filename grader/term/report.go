@@ -34,8 +34,9 @@ func Assess(course *runner.Course, s *grading.Stored, rosters Rosters) (*Report,
 	}
 	stored := past.Was.Clone()
 	rosters.addTo(past.Was, lab, s)
+	shelf := cmp.Or(rosters.shelf, newShelf(course))
 	if s.Settings.Budget() > 0 && course.Settings.Budget() > 0 {
-		past.Was.SetBalances(cmp.Or(rosters.shelf, newShelf(course)).balancesIn(s.State, lab, past.Was, rosters.named))
+		past.Was.SetBalances(shelf.balancesIn(s.State, lab, past.Was, rosters.named))
 	}
 	newMarks, err := s.NewMarks(past.Was, rosters.sheets, rosters.termSheets)
 	if err != nil {
@@ -53,6 +54,7 @@ func Assess(course *runner.Course, s *grading.Stored, rosters Rosters) (*Report,
 		warnings: rosters.gradebookWarnings(course, s, class.Unseen()),
 	}
 	holdNewExcuses(s, stored, r.Students)
+	shelf.holdNewGradesByHand(s, stored, r.Students)
 	hasChangedSettings := holdChangedSettings(course, s, r.Students)
 	r.Renewal = holdStale(isMidterm(course, facts.At), s.State, r.Students, facts.At)
 	if r.Renewal == "" && hasChangedSettings {

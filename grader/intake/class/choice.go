@@ -17,7 +17,13 @@ func (r *Repository) facts() Facts {
 	facts.ByDeadline = r.Rule.FollowsDeadline()
 	facts.Files = r.Candidates[r.Counted].Files
 	facts.WorkAt = r.firstWork()
-	if r.Rule == commits.Best || r.Rule == commits.Better {
+	if newest := r.entry.Facts.Files; facts.Deadline.HandedIn && facts.Files != newest && len(r.Candidates) > 1 {
+		if !facts.StaleList {
+			facts.ListedFiles = newest // the next grading compares the newest files, and not those that count
+		}
+		facts.StaleList = facts.StaleList && facts.ListedFiles != facts.Files // the listed time was for the files that count
+	}
+	if r.Rule == commits.Best || r.Rule == commits.Better || len(r.Candidates) > 1 {
 		facts.At = time.Time{} // each candidate has its own
 		facts.ChangedAt = was.ChangedAt
 		if was.Files != "" && facts.Files != was.Files && !r.hadCandidate(facts.Files) {

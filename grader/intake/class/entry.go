@@ -44,6 +44,7 @@ type Entry struct {
 func (e *Entry) read(ctx context.Context, lab *marks.Lab) {
 	c := e.class
 	e.was = c.previous.Facts[e.Source.ID]
+	e.keepFinalCommits()
 	switch {
 	case c.access.LacksSandbox:
 		e.contents = e.Source
@@ -139,6 +140,7 @@ func (e *Entry) Correct(version int, copied intake.Source, by *marks.Corrected) 
 }
 
 // Describe adds the roster's names, the files uploaded to Canvas, the marks, the correction and the replay commands to a result.
+// If the result shows no work, it also returns the free days.
 func (e *Entry) Describe(g *marks.Grade) {
 	g.Roster = e.Members
 	if e.found.Canvas != "" {
@@ -148,5 +150,8 @@ func (e *Entry) Describe(g *marks.Grade) {
 		g.Corrected = new(*e.Corrected)
 	}
 	g.SetMarks(e.marks)
+	if e.Facts.UnreadWork.Why == "" || g.Corrected != nil {
+		e.class.Lab.Late.SpareBlank(g)
+	}
 	g.AddCommands()
 }

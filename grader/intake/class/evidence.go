@@ -239,7 +239,7 @@ func (r *Repository) acceptedWork() *commits.Accepted {
 	}
 	deadline := facts.Deadline.At
 	for _, c := range slices.Backward(g.Choice.Candidates) {
-		if at := calendar.Or(c.At, c.Commit.At); c.Commit.ID != "" && !at.After(deadline.Add(r.entry.class.Dates.Grace)) {
+		if at := calendar.Or(c.At, c.Commit.At); c.Commit.ID != "" && !c.WasFinal && !at.After(deadline.Add(r.entry.class.Dates.Grace)) {
 			return &commits.Accepted{Commit: c.Commit.ID, Version: c.Version, At: at, Deadline: deadline}
 		}
 	}
@@ -259,6 +259,9 @@ func (r *Repository) readGraph(graded commits.History, head intake.Source) error
 	}
 	if e.OnTime != nil {
 		graded.Others = append(graded.Others, e.OnTime.Commit)
+	}
+	for _, f := range r.finals() {
+		graded.Others = append(graded.Others, f.Commit)
 	}
 	isMissing := func(id string) bool { return id != "" && graded.Graph.Find(id) == nil }
 	isComplete := graded.Graph != nil && !slices.ContainsFunc(graded.Others, isMissing)

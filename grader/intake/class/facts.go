@@ -3,6 +3,7 @@ package class
 import (
 	"time"
 
+	"distlabs/grader/commits"
 	"distlabs/grader/intake"
 	"distlabs/grader/intake/deadline"
 	"distlabs/grader/intake/doubt"
@@ -33,6 +34,9 @@ type Facts struct {
 
 	// ByDeadline is true if a different deadline could have selected a different commit.
 	ByDeadline bool `json:"by_deadline,omitempty"`
+
+	// FinalCommits lists the commits behind the submission's final grades so far, unless the staff had forced them.
+	FinalCommits []commits.Final `json:"final_commits,omitempty"`
 
 	// ReadAt is when the grader last looked for new commits. It is zero unless the submission is a repository.
 	ReadAt time.Time `json:"read_at,omitzero"`

@@ -94,7 +94,7 @@ func (r *Repository) gatherFacts(inspected intake.Source, classFetches []commits
 		e.OnTime = nil
 	}
 	r.Evidence = new(e.In(r.zone()))
-	f = commits.Facts{Rule: r.Rule, IsPersonal: r.entry.Facts.ByCommitFlag, HandedIn: r.entry.Source.At}
+	f = commits.Facts{Rule: r.Rule, IsPersonal: r.entry.Facts.ByCommitFlag, HandedIn: r.entry.Source.At, Finals: r.finals()}
 
 	if r.isEmpty = c.IsRegrade && wasEmpty(r.lastGrade); !r.isEmpty {
 		graded := head.History
@@ -110,7 +110,7 @@ func (r *Repository) gatherFacts(inspected intake.Source, classFetches []commits
 		}
 		f.Unreadable = r.readHistory(f.Graded, head, now.recordErr)
 		r.isEmpty = graded == nil && f.Unreadable == ""
-		if graded == nil && r.Evidence.Fetches == nil && (r.isEmpty || !r.Rule.NeedsPushTimes()) {
+		if graded == nil && r.Evidence.Fetches == nil && f.Finals == nil && (r.isEmpty || !r.Rule.NeedsPushTimes()) {
 			return f, false // there is no evidence, or it doesn't matter
 		}
 	}
@@ -146,7 +146,17 @@ func (r *Repository) zone() *time.Location {
 // apply reads the commits of a decision, and stores it in r.Choice. inspected is the submission after it was read.
 func (r *Repository) apply(d commits.Decision, inspected intake.Source) {
 	isTooLate := r.Rule == commits.OnTime && d.Options != nil && r.isIgnored(d.Options[0])
-	earlierWork := r.addEarlierWork(slices.Concat(d.OnTime, r.correctedCommit()))
+	var earlierWork []commits.Option
+	addEarlierWork := func(until time.Time) {
+		for ; len(d.Earlier) > 0 && !d.Earlier[0].At.After(until); d.Earlier = d.Earlier[1:] {
+			if r.addEarlierWork(d.Earlier[0]) {
+				earlierWork = append(earlierWork, d.Earlier[0])
+			}
+		}
+	}
+	if r.Rule.TakesNewest() {
+		addEarlierWork(commits.Never)
+	}
 	switch {
 	case r.isEmpty: // a fetch may have changed that since
 		r.refuse("the repository has no commit yet")
@@ -156,16 +166,19 @@ func (r *Repository) apply(d commits.Decision, inspected intake.Source) {
 		r.addCandidate(r.entry.Source, inspected, commits.Option{})
 	default:
 		for _, option := range d.Options {
+			addEarlierWork(option.At)
 			version := r.at(option)
 			r.addCandidate(version, r.readVersion(version, inspected), option)
 		}
 	}
+	addEarlierWork(commits.Never) // a forced push may have gone back to older work
 	for _, doubt := range d.Doubts {
 		if doubt.Instead != nil {
 			doubt.Instead = slices.Concat(earlierWork, doubt.Instead)
 		}
 		r.addDoubt(doubt)
 	}
+	r.noteLostFinals()
 	r.Branches = d.Unmerged
 	if r.Rule == commits.Best {
 		r.Head = r.Evidence.Head
@@ -175,32 +188,17 @@ func (r *Repository) apply(d commits.Decision, inspected intake.Source) {
 	}
 }
 
-// correctedCommit returns the commit that counted with a correction, if it must compete with newer work. The commit may
-// be late, because that costs nothing under the rule [commits.Better].
-func (r *Repository) correctedCommit() []commits.Option {
-	g := r.lastGrade
-	if r.Rule != commits.Better || g == nil || g.Corrected == nil || g.Choice == nil {
-		return nil
+// addEarlierWork adds one of [commits.Decision.Earlier], and reports whether it can be read. It is there only to protect
+// points, so unread work in it holds no grade.
+func (r *Repository) addEarlierWork(option commits.Option) bool {
+	version := r.at(option)
+	inspected := r.entry.class.inspect(version)
+	if inspected.Digest == "" || inspected.Unread {
+		return false
 	}
-	c := g.Choice.Candidates[g.Choice.Counted]
-	if version := r.versionAt(c.Commit.ID); version == "" || version == r.Evidence.Version {
-		return nil
-	}
-	return []commits.Option{{Commit: c.Commit, At: calendar.Or(c.At, c.Commit.At), SeenAt: c.SeenAt}}
-}
-
-// addEarlierWork adds the candidates that compete with the newest commit if there is no late rule, and returns them. They
-// are there only to protect points, so a commit that can't be read is left out, and unread work in them holds no grade.
-func (r *Repository) addEarlierWork(options []commits.Option) (added []commits.Option) {
-	for _, option := range options {
-		version := r.at(option)
-		if inspected := r.entry.class.inspect(version); inspected.Digest != "" && !inspected.Unread {
-			inspected.UnreadWork = intake.UnreadWork{}
-			r.addCandidate(version, inspected, option)
-			added = append(added, option)
-		}
-	}
-	return added
+	inspected.UnreadWork = intake.UnreadWork{}
+	r.addCandidate(version, inspected, option)
+	return true
 }
 
 // readVersion reads one of the submission's commits. It starts no git processes if inspected, which was read already, has the
@@ -266,6 +264,8 @@ func (r *Repository) addCandidate(version, inspected intake.Source, option commi
 		Free:    charge.Free,
 		At:      inspected.At,
 		SeenAt:  option.SeenAt,
+
+		WasFinal: option.WasFinal,
 	})
 	r.versions = append(r.versions, version)
 	r.newest = inspected

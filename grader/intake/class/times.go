@@ -103,14 +103,15 @@ func (r *Repository) checkListedTime() {
 	if r.Rule != commits.Newest || !e.Facts.Deadline.HandedIn || e.class.IsRegrade {
 		return
 	}
-	sawHead := last != nil && last.Choice != nil && last.Choice.Head == r.Candidates[0].Commit.ID
+	newest := r.Candidates[len(r.Candidates)-1]
+	sawHead := last != nil && last.Choice != nil && last.Choice.Head == newest.Commit.ID
 	sawFiles := r.hadCandidate(e.Facts.Files) || e.was.Files == e.Facts.Files
 	if sawHead || sawFiles {
 		return
 	}
 	src := e.Source
 	src.At = time.Time{}
-	if writtenAt := e.class.inspect(src).Earliest; r.chargeAt(writtenAt).Compare(r.Candidates[0].Charge()) < 0 {
+	if writtenAt := e.class.inspect(src).Earliest; r.chargeAt(writtenAt).Compare(newest.Charge()) < 0 {
 		e.Facts.StaleList = true
 	}
 }

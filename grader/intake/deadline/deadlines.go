@@ -35,6 +35,10 @@ type Deadline struct {
 	Open     string    `json:"open,omitempty"`      // why the student's deadline is unknown, or ""
 	HandedIn bool      `json:"handed_in,omitempty"` // a list gives the student's submission time
 
+	// SubmittedAt is that time for a student without a submission, whose work may have come by email. It is zero if the
+	// list gives no time of day.
+	SubmittedAt time.Time `json:"submitted_at,omitzero"`
+
 	// Listed holds the student's deadlines and submission times as the staff wrote them into their lists.
 	Listed Cells `json:"listed,omitempty"`
 

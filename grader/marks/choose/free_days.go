@@ -14,6 +14,9 @@ func FreeDaysFor(g *marks.Grade, late marks.Late) marks.Span {
 	}
 	// Fewer days can only make the other commits worse, so they matter only if the grade has used them.
 	fits := marks.Span{Least: g.Lateness.Free, Most: g.Lateness.Allowed}
+	if late.TakesAll && g.IsSpared() && g.Points > 0 { // the days must cover the credit, although it uses none
+		fits.Least = g.Lateness.IfWork.Free
+	}
 	for fits.Most < late.FreeLimit && !wouldChange(g, late, fits.Most+1) {
 		fits.Most++
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"distlabs/grader/commits"
 	"distlabs/grader/intake/class"
 	"distlabs/grader/marks"
 	"distlabs/grader/marks/settings"
@@ -231,8 +232,29 @@ func (r *Record) KeepFinals(lab *marks.Lab, today []*marks.Grade) {
 	for i, s := range r.Students {
 		if g := today[i]; Submitted(g) && !g.Provisional && !isUnfinished(g, lab) {
 			s.Final = r.finalOf(g, s.Final)
+			r.keepCommit(g)
 		}
 	}
+}
+
+// keepCommit adds a final grade's commit to [class.Facts.FinalCommits], or updates it there. A forced commit counts only
+// for as long as the staff force it.
+func (r *Record) keepCommit(g *marks.Grade) {
+	facts, c := r.Submissions[Key(g)], g.Choice
+	if c == nil || c.Rule == commits.Forced || c.Candidates[c.Counted].Commit.ID == "" {
+		return
+	}
+	counted := c.Candidates[c.Counted]
+	final := commits.Final{Commit: counted.Commit.ID, Points: g.Points}
+	if !facts.Deadline.HandedIn {
+		final.At = counted.At
+	}
+	for _, part := range g.Parts {
+		final.Parts = append(final.Parts, part.Name)
+	}
+	isSame := func(old commits.Final) bool { return old.Commit == final.Commit }
+	facts.FinalCommits = append(slices.DeleteFunc(slices.Clone(facts.FinalCommits), isSame), final)
+	r.Submissions[Key(g)] = facts
 }
 
 // AcceptFall lets one of the [Record.Results] replace the final grade of all its authors. Later gradings are compared

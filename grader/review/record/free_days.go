@@ -18,8 +18,10 @@ type FreeDays struct {
 	Allowed int        `json:"allowed"` // the days that the grading let the submission use
 	Fits    marks.Span `json:"fits"`    // see [choose.FreeDaysFor]
 
-	IsHeld  bool `json:"held,omitempty"`  // a question about something else could change Used
+	IsHeld  bool `json:"held,omitempty"`  // a question about something else could change Used, or it is unknown
 	IsEarly bool `json:"early,omitempty"` // the student could still submit better work after the grading
+
+	IsByHand bool `json:"by_hand,omitempty"` // the staff entered the grade on the platform
 
 	// Accepted identifies the uncertain balance for which the staff have accepted Allowed, or is "".
 	Accepted string `json:"accepted,omitempty"`

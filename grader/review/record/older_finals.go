@@ -38,6 +38,7 @@ func (r *Record) RestoreFinals(setup settings.Setup, grades []*marks.Grade, uplo
 		case s.Final != nil:
 		case current != nil && !current.Provisional && current.Withheld == 0 && !s.Basis.IsPartial:
 			s.Final = r.finalOf(current, nil)
+			r.keepCommit(current)
 		case hasRow && row.Submission != "":
 			s.Final = &Final{Points: row.Points, Files: row.Files, Scoring: row.Scoring, Setup: setup}
 			if earlier != nil && resultsDigest(earlier) == row.Results {

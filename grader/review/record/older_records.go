@@ -3,6 +3,8 @@ package record
 import (
 	"regexp"
 	"strconv"
+
+	"distlabs/grader/commits"
 )
 
 // upgrade adds what a record from an older version lacks. out is the folder of its report.
@@ -14,11 +16,24 @@ func (r *Record) upgrade(out string) {
 		s.ByFileTimes = s.ByFileTimes || r.Schema < 4
 		r.Submissions[key] = s
 	}
+	if r.Schema < 7 {
+		r.restoreFinalCommits()
+	}
 	if r.Schema < 6 {
 		r.restoreTimes()
 	}
 	if r.Schema < 2 {
 		r.keepFinalGrades(rows)
+	}
+}
+
+// restoreFinalCommits sets each submission's FinalCommits to the commit of its last final grade.
+func (r *Record) restoreFinalCommits() {
+	for _, s := range r.Students {
+		if facts, ok := r.Submissions[s.Submission]; ok && s.Final != nil && s.Final.Commit != "" && !facts.ByCommitFlag {
+			facts.FinalCommits = []commits.Final{{Commit: s.Final.Commit, Points: s.Final.Points}}
+			r.Submissions[s.Submission] = facts
+		}
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 	"distlabs/grader/intake"
 	"distlabs/grader/intake/deadline"
 	"distlabs/grader/intake/matching"
+	"distlabs/grader/internal/calendar"
 	"distlabs/grader/marks"
 	"distlabs/grader/people"
 )
@@ -178,6 +179,7 @@ func (s *Student) extend(now deadline.Deadline, complete bool) {
 		s.Deadline.Unconfirmed = now.Unconfirmed || s.Deadline.Unconfirmed && !complete
 	}
 	s.Deadline.HandedIn = s.Deadline.HandedIn || now.HandedIn
+	s.Deadline.SubmittedAt = calendar.Or(now.SubmittedAt, s.Deadline.SubmittedAt)
 	if complete {
 		s.Deadline.Open = now.Open
 		s.Undated = false

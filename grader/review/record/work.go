@@ -36,7 +36,7 @@ func workOf(g *marks.Grade, b Basis) *Work {
 		At:         g.Timing().At,
 	}
 	for _, part := range g.Parts {
-		if part.Points > 0 && !isBlank(g, part) {
+		if part.Points > 0 && !g.IsBlank(part) {
 			w.Parts[part.Name] = part.Points
 			w.StubFunctions = append(w.StubFunctions, part.StubFunctions...)
 		}
@@ -47,17 +47,10 @@ func workOf(g *marks.Grade, b Basis) *Work {
 	return w
 }
 
-// isBlank reports whether a part's code is missing, or is the same as the stubs. Code with errors is not blank.
-func isBlank(g *marks.Grade, part marks.PartScore) bool {
-	hasNoFiles := g.Rejection != nil && g.Rejection.Cause == marks.CauseIngest
-	lacksItsFiles := part.OnlyStubs && len(part.Replaced) == 0
-	return hasNoFiles || g.AllStubs || part.Stubs || lacksItsFiles
-}
-
 // BlankParts returns the number of parts whose code is missing, or is the same as the stubs.
 func BlankParts(g *marks.Grade) (n int) {
 	for _, part := range g.Parts {
-		if isBlank(g, part) {
+		if g.IsBlank(part) {
 			n++
 		}
 	}
@@ -84,7 +77,7 @@ func (r *Record) lostParts(s *Student, g *marks.Grade) (parts []string) {
 		lacksItsBase := len(part.Lacks) > 0 && part.Points == 0              // for example, lab 5 on the stubs of lab 4
 		earnsLess := part.Points < was.Parts[part.Name] && !isBetterCommit
 		isStillLost := slices.Contains(s.Lost, part.Name) && part.Points < part.Max
-		if isStillLost || earnsLess && (isBlank(g, part) || lacksSomeCode || lacksItsBase) {
+		if isStillLost || earnsLess && (g.IsBlank(part) || lacksSomeCode || lacksItsBase) {
 			parts = append(parts, part.Name)
 		}
 	}
