@@ -57,7 +57,7 @@ func TestRulesAndRunsInTheTableOfTests(t *testing.T) {
 	require.Equal(t, []string{"yes", "no"}, []string{rows[1][hidden], rows[3][hidden]})
 }
 
-// The page that scripts rely on lists exactly the columns of both files, in their order.
+// The page that scripts rely on lists exactly the columns of the files, in their order.
 func TestColumnsAreDocumented(t *testing.T) {
 	page, err := os.ReadFile("../docs/reference/columns.md")
 	require.NoError(t, err)
@@ -72,6 +72,7 @@ func TestColumnsAreDocumented(t *testing.T) {
 	lab := &marks.Lab{On: []string{"lab4-raft"}, Parts: []marks.Part{{Name: "5A"}, {Name: "5B"}}}
 	require.Equal(t, gradeRows(withResults(&Report{Lab: lab}, nil, nil))[0], documented("grades.csv"))
 	require.Equal(t, testColumns, documented("tests.csv"))
+	require.Equal(t, costColumns, documented(costsFile))
 }
 
 // BenchmarkTestsCSV writes the table for 1,500 students and 150 tests, a tenth of which fail.

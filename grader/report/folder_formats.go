@@ -46,6 +46,7 @@ var classFormats = []classFormat{
 	{Name: "grades.csv", What: "for scripts", write: writeGrades},
 	{Name: "grades-excel.csv", What: "for Excel", write: writeExcel},
 	{Name: "tests.csv", What: "each test, for scripts", write: writeTests},
+	{Name: costsFile, What: "the designs' costs, for scripts", write: writeCosts},
 	{Name: "junit.xml", What: "JUnit", write: writeClassJUnit},
 }
 

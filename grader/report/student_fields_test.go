@@ -17,7 +17,7 @@ import (
 var studentsFields = map[string]string{
 	"Branch":     `Name Commit IsDefault`,
 	"Overridden": `Reason Was Withheld Verdict LeftOut KeepsMax`,
-	"Candidate":  `Commit Files Penalty Free Version At SeenAt Scores`,
+	"Candidate":  `Commit Files Penalty Free Version At SeenAt Scores WasFinal`,
 	"Choice":     `Rule Candidates Head ClosesAt Newer Branches`,
 	"Corrected":  `Files Reason Cost Points Changed`,
 	"Evidence":   `Failure Seed Race Processors RealTime Count Seeds`,
@@ -27,8 +27,8 @@ var studentsFields = map[string]string{
 		Refusals Rejection Broken Warnings Parts Real On Base Counts Other Hidden Group Roster Lateness
 		Corrected Source Mix Sandbox Harness Go SubmittedHarness Exported Commit Choice Slug Code Marks DaysLeft
 		HidesSeeds`,
-	"Lateness":   `HandedIn Deadline Late Closed Cost Points Says Allowed Free IsUncovered`,
-	"Mark":       `Name Points Max Bonus Comment IsPending`,
+	"Lateness":   `HandedIn Deadline Late Closed Cost Points Says Allowed Free IsUncovered IfWork`,
+	"Mark":       `Name Points Max Bonus Comment IsPending InCanvas`,
 	"DaysLeft":   `Student Span Budget IsOutdated`,
 	"Span":       `Least Most`,
 	"LeftOut":    `Path Why`,
@@ -41,7 +41,10 @@ var studentsFields = map[string]string{
 	"Refused":   `Path Cause Needs Lines`,
 	"Rejection": `Cause Kind Text Lines`,
 	"TestScore": `Test Verdict Points Max Withheld Runs Passed Raced RaceCost Planned AtLeast Policy Remark Tells
-		Undisclosed Overridden Evidence Notes Measured`,
+		Undisclosed Overridden Evidence Notes Costs Measured`,
+	"Costs":   `Caption Measures Own Ours`,
+	"Measure": `Column Name`,
+	"Design":  `Name Values`,
 }
 
 // ForStudent copies whatever it doesn't remove. So if you add a field to a result, either remove it there or list it above.

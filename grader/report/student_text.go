@@ -323,7 +323,7 @@ func findings(part marks.PartScore, t marks.TestScore) (lines []string) {
 	if t.Overridden != nil {
 		add("%s", staffDecision(part, t))
 	}
-	for _, line := range t.Measured {
+	for _, line := range t.CostLines() {
 		add("%s", format.Plain(line))
 	}
 	for _, e := range t.Evidence {
