@@ -12,7 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"distlabs/grader/runner/runnertest"
-	"distlabs/labrpc/tool/browsertest"
+	"distlabs/labrpc/testsupport/browsertest"
 )
 
 // A release has the lessons of its parts, and its first page lists them.

@@ -11,7 +11,7 @@ import (
 	"distlabs/grader/internal/disk"
 	"distlabs/grader/release"
 	"distlabs/grader/runner/runnertest"
-	"distlabs/labrpc/tool/browsertest"
+	"distlabs/labrpc/testsupport/browsertest"
 )
 
 // A student who cloned the course with Git for Windows before it had a .gitattributes has CRLF in every file, including

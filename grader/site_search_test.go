@@ -14,7 +14,7 @@ import (
 
 	"distlabs/grader/ci"
 	"distlabs/grader/runner/runnertest"
-	"distlabs/labrpc/tool/browsertest"
+	"distlabs/labrpc/testsupport/browsertest"
 )
 
 func TestTheSearchIndexHasOnlyReleasedLabs(t *testing.T) {

@@ -22,7 +22,7 @@ import (
 	"distlabs/grader/runner"
 	"distlabs/grader/runner/runnertest"
 	"distlabs/labrpc/result"
-	"distlabs/labrpc/tool/browsertest"
+	"distlabs/labrpc/testsupport/browsertest"
 	"distlabs/labrpc/trace"
 )
 

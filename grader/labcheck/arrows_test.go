@@ -12,7 +12,7 @@ import (
 
 	"distlabs/grader/marks"
 	"distlabs/grader/runner/runnertest"
-	"distlabs/labrpc/tool/browsertest"
+	"distlabs/labrpc/testsupport/browsertest"
 	"distlabs/labrpc/trace"
 )
 

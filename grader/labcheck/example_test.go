@@ -16,7 +16,7 @@ import (
 	"distlabs/grader/labcheck/recipe"
 	"distlabs/grader/marks"
 	"distlabs/grader/runner/runnertest"
-	"distlabs/labrpc/tool/browsertest"
+	"distlabs/labrpc/testsupport/browsertest"
 )
 
 var update = flag.Bool("update", false, "write the pictures of the lessons and the diagram in the page about tests anew")

@@ -21,7 +21,7 @@ import (
 	"distlabs/labrpc/order"
 	"distlabs/labrpc/result"
 	"distlabs/labrpc/simtest"
-	"distlabs/labrpc/tool/browsertest"
+	"distlabs/labrpc/testsupport/browsertest"
 	"distlabs/labrpc/tool/testrun"
 )
 

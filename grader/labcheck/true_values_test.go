@@ -12,7 +12,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"distlabs/labrpc/tool/browsertest"
+	"distlabs/labrpc/testsupport/browsertest"
 	"distlabs/labrpc/trace/tracetest"
 )
 

@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"distlabs/labrpc/stage"
-	"distlabs/labrpc/tool/browsertest"
+	"distlabs/labrpc/testsupport/browsertest"
 )
 
 // remarkOn defines a function that returns the remark on three servers. The first two have an entry of term 1, and the

@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"distlabs/labrpc/tool/browsertest"
+	"distlabs/labrpc/testsupport/browsertest"
 	"distlabs/labrpc/trace"
 )
 

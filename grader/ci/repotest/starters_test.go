@@ -27,7 +27,7 @@ var starters = map[string]string{
 	"labrpc/cmd/lab-cluster/process.go":         "a node of a cluster",
 	"labrpc/cmd/lab-cluster/clients.go":         "a client of a cluster",
 	"lab5-kvraft/live/mover.go":                 "another client of a cluster",
-	"labrpc/tool/browsertest/browser.go":        "a browser",
+	"labrpc/testsupport/browsertest/browser.go": "a browser",
 	"labrpc/tool/computer/gocommand.go":         "an empty program with the race detector",
 	"solutions/clusterbench/process.go":         "a node of a cluster",
 	"grader/intake/git.go":                      "git, in the sandbox",

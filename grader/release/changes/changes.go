@@ -369,7 +369,7 @@ func isFramework(dir string) bool {
 var scoring = []string{"grader/runner", "grader/marks"}
 
 // tools lists the folders of the framework that don't run with a test.
-var tools = []string{"labrpc/cmd/", "labrpc/tool/", "labrpc/cluster/"}
+var tools = []string{"labrpc/cmd/", "labrpc/tool/", "labrpc/cluster/", "labrpc/testsupport/"}
 
 // framework returns the packages that run with every test, or score it, and whose code differs.
 func framework(before, now map[string][]byte) (dirs []string) {

@@ -13,7 +13,7 @@ import (
 
 	"distlabs/labrpc/cmd/internal/lab"
 	"distlabs/labrpc/cmd/internal/terminal"
-	"distlabs/labrpc/tool/browsertest"
+	"distlabs/labrpc/testsupport/browsertest"
 	"distlabs/labrpc/tool/quiz"
 	"distlabs/labrpc/tool/why"
 )

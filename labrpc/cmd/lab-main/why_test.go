@@ -16,7 +16,7 @@ import (
 	"distlabs/labrpc/order"
 	"distlabs/labrpc/result"
 	"distlabs/labrpc/source"
-	"distlabs/labrpc/tool/browsertest"
+	"distlabs/labrpc/testsupport/browsertest"
 	"distlabs/labrpc/tool/leaveout"
 	"distlabs/labrpc/tool/testrun"
 	"distlabs/labrpc/tool/why"
