@@ -11,7 +11,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"distlabs/grader/intake"
 	"distlabs/grader/labcheck/recipe"
 	"distlabs/grader/marks"
 	"distlabs/grader/runner"
@@ -25,16 +24,6 @@ import (
 func binaryOf(t *testing.T, course *runner.Course, lab *marks.Lab, files map[string][]byte) string {
 	t.Helper()
 	return binaryWith(t, course, lab, files).Path
-}
-
-// binaryWith compiles the hidden tests of a lab with a solution.
-func binaryWith(t *testing.T, course *runner.Course, lab *marks.Lab, files map[string][]byte) *runner.Binary {
-	t.Helper()
-	suite, err := course.Build(lab, intake.Of("solution", files), lab.Hidden(), t.TempDir())
-	require.NoError(t, err)
-	bin, err := suite.Binary(t.Context(), false)
-	require.NoError(t, err)
-	return bin
 }
 
 var exploreRuns = flag.Int("explore.runs", 5, "try `N` random schedules with the nodes of each public test")
@@ -178,29 +167,6 @@ func binariesOf(t *testing.T, course *runner.Course, lab *marks.Lab,
 			key, value, _ := strings.Cut(variable, "=")
 			t.Setenv(key, value)
 		}
-		return bin
-	}
-}
-
-// buildMutants returns a function that returns the tests of a lab with a mutant. Most mutants share a binary,
-// in which its Env selects one of them.
-func buildMutants(t *testing.T, course *runner.Course, lab *marks.Lab,
-	mutants []recipe.Mutant) func(recipe.Mutant) *runner.Binary {
-	reference, err := course.Reference(lab)
-	require.NoError(t, err)
-	files := make(map[string]map[string][]byte)
-	for _, m := range mutants {
-		files[m.Name], err = m.Apply(reference)
-		require.NoError(t, err)
-	}
-	shared, names, err := course.BuildShared(lab, reference, files, lab.Hidden(), t.TempDir())
-	require.NoError(t, err)
-	return func(m recipe.Mutant) *runner.Binary {
-		if !slices.Contains(names, m.Name) {
-			return binaryWith(t, course, lab, files[m.Name])
-		}
-		bin, err := shared.Solution(m.Name, t.TempDir()).Binary(t.Context(), false)
-		require.NoError(t, err)
 		return bin
 	}
 }

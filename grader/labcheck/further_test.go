@@ -14,7 +14,6 @@ import (
 
 	"distlabs/grader/intake"
 	"distlabs/grader/marks"
-	"distlabs/grader/runner"
 	"distlabs/grader/runner/runnertest"
 	labcourse "distlabs/labrpc/course"
 	"distlabs/labrpc/source"
@@ -106,26 +105,6 @@ func correctSolutions(t *testing.T, variety *Variety) []Combination {
 		require.NoError(t, err)
 	}
 	return append(correct, Combination{Files: variety.reference})
-}
-
-// buildForStudents returns a function that returns the tests in the folder of a lab, with one of some
-// programs, optionally for the race detector. Programs that differ little from the reference share a binary.
-func buildForStudents(t *testing.T, course *runner.Course, lab *marks.Lab, reference map[string][]byte,
-	programs map[string]map[string][]byte) func(t *testing.T, name string, race bool) testrun.Binary {
-	shared, names, err := course.BuildShared(lab, reference, programs, lab.Dir, t.TempDir())
-	require.NoError(t, err)
-	return func(t *testing.T, name string, race bool) testrun.Binary {
-		suite := shared.Solution(name, t.TempDir())
-		if !slices.Contains(names, name) {
-			sub := intake.Of(name, programs[name])
-			own, err := course.Build(lab, sub, lab.Dir, t.TempDir())
-			require.NoError(t, err)
-			suite = own
-		}
-		bin, err := suite.Binary(t.Context(), race)
-		require.NoError(t, err)
-		return testrun.Binary{Path: bin.Path, Dir: bin.Dir, Env: bin.Env}
-	}
 }
 
 // furtherTestsPass runs the further tests of some parts, or of all if parts is empty.
