@@ -8,13 +8,13 @@ import (
 	"distlabs/labrpc/internal/midwork"
 )
 
-func init() {
-	midwork.CrashAt = func(network any, node int, point any, reached func()) midwork.Point {
-		nd := network.(*Network).node(NodeID(node))
-		a := &pendingCrash{CrashPoint: point.(CrashPoint), reached: reached, isScheduled: true}
-		nd.addCrashPoint(a)
-		return scheduledPoint{nd, a}
-	}
+// ScheduleCrash is like [Network.CrashAt], but is only for a [Scheduler], which runs in the network's dispatcher and
+// can't wait for it. The dispatcher calls reached after the crash.
+func (n *Network) ScheduleCrash(id NodeID, point CrashPoint, reached func()) midwork.Point {
+	nd := n.node(id)
+	a := &pendingCrash{CrashPoint: point, reached: reached, isScheduled: true}
+	nd.addCrashPoint(a)
+	return scheduledPoint{nd, a}
 }
 
 // A scheduledPoint implements [midwork.Point].

@@ -33,7 +33,7 @@ func processes(t *testing.T, body func(networks [2]*labrpc.Network, seams [2]out
 		for i := range networks {
 			networks[i] = labrpc.New(labrpc.Config{Nodes: []string{"S0", "S1"}})
 			defer networks[i].Cleanup()
-			seams[i] = outside.Of(networks[i])
+			seams[i] = networks[i].Outside()
 		}
 		for i := range seams {
 			seams[i].Away(1-i, func(from int, method string, args wire.Message, answer outside.Receiver) {
@@ -118,7 +118,7 @@ func TestACarrierReportsALoss(t *testing.T) {
 		n := labrpc.New(labrpc.Config{Nodes: []string{"S0", "S1"}})
 		defer n.Cleanup()
 		refuse := func(_ int, _ string, _ wire.Message, answer outside.Receiver) { answer(wire.Message{}, false) }
-		outside.Of(n).Away(1, refuse)
+		n.Outside().Away(1, refuse)
 		began := time.Now()
 		n.Start(0, func(env *labrpc.Env) { require.False(t, env.Peer(1).Call("Safe.Keep", &Note{}, new(Note))) })
 		require.Less(t, time.Since(began), time.Millisecond)

@@ -41,7 +41,7 @@ func Join(dir string) (*Client, error) {
 		out.transport.Connect(labrpc.NodeID(i), address)
 		out.Servers = append(out.Servers, labrpc.NodeID(i))
 	}
-	seam := outside.Of(n)
+	seam := n.Outside()
 	written := func(number int64, _ outside.Contents) { seam.Written(m.Node, number) }
 	seam.SetDisk(m.Node, outside.Contents{}, m.Life, written)
 	n.Start(labrpc.NodeID(m.Node), func(env *labrpc.Env) { out.Env = env })

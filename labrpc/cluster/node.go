@@ -94,7 +94,7 @@ func runNode(p Program) error {
 	}
 	me := labrpc.NodeID(s.Node)
 	n := s.network()
-	seam := outside.Of(n)
+	seam := n.Outside()
 	disk, err := journal.Open(s.Dir, func(number int64) { seam.Written(s.Node, number) })
 	if err != nil {
 		return err

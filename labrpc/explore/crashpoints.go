@@ -106,7 +106,7 @@ func (c *crasher) set(step *Step) {
 	c.clear()
 	at := points[step.Method](step.pointNumber())
 	p := new(point)
-	p.Point = midwork.CrashAt(c.net, step.To, at, func() {
+	p.Point = c.net.ScheduleCrash(labrpc.NodeID(step.To), at, func() {
 		p.isReached = true
 		c.owesDo = true
 		c.reached++

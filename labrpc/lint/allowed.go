@@ -50,8 +50,8 @@ var allowed = map[string][]string{
 	"distlabs/labrpc.ClientEnd": {"Call"},
 	"distlabs/labrpc.Clock":     {"Now", "Sleep"},
 	"distlabs/labrpc.Config": {
-		"CallTimeout", "Faults", "Log", "Nodes", "OnBreach", "OnProblem", "PrintLogs", "Record", "Scheduler",
-		"Seed", "Settle",
+		"CallTimeout", "Faults", "Log", "Nodes", "OnBreach", "OnCall", "OnProblem", "PrintLogs", "Record",
+		"Scheduler", "Seed", "Settle",
 	},
 	"distlabs/labrpc.Counts":     {"Links", "Methods", "Nodes", "Total"},
 	"distlabs/labrpc.CrashPoint": {"OfAnyMethod", "String"},

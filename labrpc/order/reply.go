@@ -34,31 +34,37 @@ type Reply struct {
 
 	Used time.Duration `json:"used_ns,omitempty"` // the processor time of the request
 
-	// Film holds a moment for each of Steps, if Request.Film is set.
-	Film     *explore.Film  `json:"film,omitempty"`
-	Fields   *trace.Fields  `json:"fields,omitempty"`   // set with Request.Watch; positions refer to Steps
-	Evidence []explore.Step `json:"evidence,omitempty"` // the messages that show Failure, for the same request
-
-	Cycle []trace.Dependency `json:"cycle,omitempty"` // that of Failure, if Request.Film is set
+	Footage
+	Shortening
 
 	Failure  *result.Failure `json:"failure,omitempty"`
 	Scripted *result.Failure `json:"scripted,omitempty"` // the failure of the test's script, if Request.Script is set
 	Skipped  int             `json:"skipped,omitempty"`  // the number of the script's steps that its replay could not take
 	Story    []string        `json:"story"`              // the run, step by step
-	// Stops holds a line for each place at which a pause makes the test fail. It requires Request.Script, Pauses and
-	// Shrink.
-	Stops []string `json:"stops,omitempty"`
 	// StorySteps holds the steps of Story as values.
 	StorySteps []explore.StoryStep `json:"story_steps,omitempty"`
-	Remarks    int                 `json:"remarks,omitempty"`  // the number of lines that Request.Watch has added to Story
-	Failed     int                 `json:"failed,omitempty"`   // after Shrink: how many repetitions have failed
-	Repeated   int                 `json:"repeated,omitempty"` // after Shrink: the number of repetitions
+	Remarks    int                 `json:"remarks,omitempty"` // the number of lines that Request.Watch has added to Story
 
 	// Facts holds the last steps, and what the student's code has done in them, if a watched run has failed.
 	Facts *result.Facts `json:"facts,omitempty"`
 
 	// Last means that the process ends after this reply, because runs have left goroutines.
 	Last bool `json:"last,omitempty"`
+}
+
+// Footage is the part of a reply that [Request.Film] asks for.
+type Footage struct {
+	Film     *explore.Film      `json:"film,omitempty"`     // a moment for each step
+	Fields   *trace.Fields      `json:"fields,omitempty"`   // set with Request.Watch; positions refer to the steps
+	Evidence []explore.Step     `json:"evidence,omitempty"` // the messages that show the failure
+	Cycle    []trace.Dependency `json:"cycle,omitempty"`    // that of the failure
+}
+
+// A Shortening is the part of a reply that [Request.Shrink] asks for.
+type Shortening struct {
+	Failed   int      `json:"failed,omitempty"`   // how many repetitions of the short run have failed
+	Repeated int      `json:"repeated,omitempty"` // the number of repetitions
+	Stops    []string `json:"stops,omitempty"`    // with Script and Pauses: each place at which a pause makes the test fail
 }
 
 // A NodeState describes a node after the last step of a schedule.

@@ -23,20 +23,21 @@ type artifact struct {
 
 var errTooLarge = fmt.Errorf("it is larger than %d MB", MaxArtifact>>20)
 
-// keepArtifacts writes the artifacts of a run into a folder. f is the run's failure; without one, nothing is written.
-func (r *run) keepArtifacts(f *result.Failure, dir string) (err error) {
+// keepArtifacts writes the artifacts of a run into a folder. r is the run's result, and f is its failure. Without a
+// failure, nothing is written.
+func keepArtifacts(artifacts []artifact, r *result.Result, f *result.Failure, dir string) (err error) {
 	if f == nil {
 		return nil
 	}
-	for _, a := range r.artifacts {
-		err = errors.Join(err, r.keep(a, f, dir))
+	for _, a := range artifacts {
+		err = errors.Join(err, a.keep(r, f, dir))
 	}
 	return err
 }
 
 // keep writes an artifact and adds it to the files of the run's failure. If it cannot
 // be written, the result gets a note.
-func (r *run) keep(a artifact, f *result.Failure, dir string) error {
+func (a artifact) keep(r *result.Result, f *result.Failure, dir string) error {
 	if slices.Contains(f.Files, a.name) {
 		return nil
 	}
@@ -46,7 +47,7 @@ func (r *run) keep(a artifact, f *result.Failure, dir string) error {
 	path := filepath.Join(dir, a.name)
 	err := writeFile(path, func(w *os.File) error { return a.write(&bounded{w: w, left: MaxArtifact}) })
 	if err != nil {
-		r.result.Notes = append(r.result.Notes, result.Note{Rule: "Artifact", Text: fmt.Sprintf("%s was not saved: %v", a.name, err)})
+		r.Notes = append(r.Notes, result.Note{Rule: "Artifact", Text: fmt.Sprintf("%s was not saved: %v", a.name, err)})
 		return disk.RemoveAll(path)
 	}
 	f.Files = append(f.Files, a.name)

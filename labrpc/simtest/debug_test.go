@@ -11,6 +11,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"distlabs/labrpc/internal/goroutines"
 	"distlabs/labrpc/order"
 	"distlabs/labrpc/result"
 )
@@ -33,13 +34,20 @@ func TestADebugBuildIsDetected(t *testing.T) {
 	require.False(t, isDebugBuild("clocks.test", []debug.BuildSetting{{Key: "-gcflags", Value: "-m"}}))
 }
 
+// deadlock returns the goroutines of a node that holds its lock during a Call.
+func deadlock(t *testing.T) []goroutines.Goroutine {
+	text, err := os.ReadFile("../internal/goroutines/testdata/lock_over_call.txt")
+	require.NoError(t, err)
+	return goroutines.Parse(string(text))
+}
+
 // printedInDebugger supervises a run that makes no progress, and returns what was printed. The bubble deadlocks if
 // the supervisor stops taking ticks before the run is done.
-func printedInDebugger(t *testing.T, r *run, all ...goroutine) string {
+func printedInDebugger(t *testing.T, v *verdict, all ...goroutines.Goroutine) string {
 	var out strings.Builder
 	synctest.Test(t, func(*testing.T) {
 		tick, done := make(chan time.Time), make(chan struct{})
-		go r.superviseInDebugger(watched(func() []goroutine { return all }, 1), tick, done, &out)
+		go watched(func() []goroutines.Goroutine { return all }, 1).superviseInDebugger(v, true, tick, done, &out)
 		for range patient {
 			tick <- time.Now()
 		}
@@ -50,15 +58,15 @@ func printedInDebugger(t *testing.T, r *run, all ...goroutine) string {
 }
 
 func TestADeadlockIsExplainedOnceInADebugger(t *testing.T) {
-	r := bareTest(t).begin(1, nil)
-	printed := printedInDebugger(t, r, parseStacks(stacks)...)
+	v := new(verdict)
+	printed := printedInDebugger(t, v, deadlock(t)...)
 	require.Equal(t, 1, strings.Count(printed, result.StoppedClock))
 	require.Contains(t, printed, "append.go:88")
 	require.Contains(t, printed, "goroutine 34")
-	require.False(t, r.failed())
+	require.False(t, v.failed())
 
-	r.failure = &result.Failure{Cause: result.Panicked, Rule: result.HandlerPanic}
-	require.Regexp(t, "(?s)^"+result.HandlerPanic+".*"+result.StoppedClock, printedInDebugger(t, r, parseStacks(stacks)...))
+	v.failure = &result.Failure{Cause: result.Panicked, Rule: result.HandlerPanic}
+	require.Regexp(t, "(?s)^"+result.HandlerPanic+".*"+result.StoppedClock, printedInDebugger(t, v, deadlock(t)...))
 }
 
 // The student steps through a critical section while another goroutine waits for its mutex.
@@ -66,6 +74,6 @@ func TestSteppingIsNotADeadlock(t *testing.T) {
 	for _, state := range []string{"running", "runnable", "syscall", "debug call"} {
 		stepped := running(5, "0xc000116000", false)
 		stepped.State = state
-		require.Empty(t, printedInDebugger(t, bareTest(t).begin(1, nil), append(parseStacks(stacks), stepped)...), state)
+		require.Empty(t, printedInDebugger(t, new(verdict), append(deadlock(t), stepped)...), state)
 	}
 }

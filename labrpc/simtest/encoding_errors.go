@@ -8,6 +8,8 @@ import (
 	"strings"
 
 	"distlabs/labrpc/internal/clue"
+	"distlabs/labrpc/internal/diagnose"
+	"distlabs/labrpc/internal/goroutines"
 	"distlabs/labrpc/order"
 	"distlabs/labrpc/result"
 )
@@ -27,26 +29,23 @@ func (e *encodingError) String() string {
 
 // recordEncodingError is called in the goroutine to which labgob returns err.
 func (r *run) recordEncodingError(err error) {
-	if r.encodingError.Load() != nil || r.bodyEnded.Load() {
+	if r.verdict.encodingError.Load() != nil || r.live.bodyEnded.Load() {
 		return
 	}
-	for _, g := range parseStacks(string(debug.Stack())) {
-		if g.harness() {
+	for _, g := range goroutines.Parse(string(debug.Stack())) {
+		if g.OfHarness() {
 			continue
 		}
-		e := &encodingError{place: g.place(), text: strings.TrimPrefix(err.Error(), "labgob: ")}
-		if from := callers(&g); len(from) > 0 { // a helper may only have passed the value on
-			e.place += ", " + from[0]
-		}
-		if r.encodingError.CompareAndSwap(nil, e) && r.order.By != order.GoTest {
+		e := &encodingError{place: diagnose.Place(&g), text: strings.TrimPrefix(err.Error(), "labgob: ")}
+		if r.verdict.encodingError.CompareAndSwap(nil, e) && r.order.By != order.GoTest {
 			r.process.writeClue.Do(func() { clue.Write(os.Stderr, e.String()) })
 		}
 	}
 }
 
 // addEncodingError makes the run's encoding error the first detail of a failure, unless the failure already quotes it.
-func (r *run) addEncodingError(f *result.Failure) {
-	if e := r.encodingError.Load(); e != nil && !f.Cause.Ours() && !strings.Contains(f.Text, e.text) {
+func (v *verdict) addEncodingError(f *result.Failure) {
+	if e := v.encodingError.Load(); e != nil && !f.Cause.Ours() && !strings.Contains(f.Text, e.text) {
 		f.Detail = slices.Concat([]string{e.String()}, f.Detail)
 	}
 }

@@ -8,6 +8,7 @@ import (
 
 	"distlabs/labrpc"
 	"distlabs/labrpc/explore"
+	"distlabs/labrpc/internal/say"
 	"distlabs/labrpc/order"
 	"distlabs/labrpc/result"
 )
@@ -67,7 +68,7 @@ func Advise(t *testing.T, steps int, generator Generator) {
 	Run(t, sample.Options, func(w *World) {
 		w.Count(result.GeneratedSteps, int64(g.steps))
 		if note != nil {
-			w.run.note(note.Rule, note.Text)
+			w.run.verdict.note(note.Rule, note.Text)
 		}
 	})
 }
@@ -85,7 +86,7 @@ func (g *generation) advice(steps int, furtherTest string) (note *result.Note, e
 			return nil, false
 		}
 	}
-	if f.Cause == "" || !f.made.failure.Repeatable() {
+	if f.Cause == "" || !f.made.verdict.failure.Repeatable() {
 		return nil, true
 	}
 	g.budget = shortenBudget / adviceEach
@@ -96,10 +97,10 @@ func (g *generation) advice(steps int, furtherTest string) (note *result.Note, e
 		story = append(story, strings.Join(strings.Fields(line), " "))
 	}
 	text := fmt.Sprintf("%s This happened in a run where goroutines were paused between critical sections, so it "+
-		"%s. %s Steps: %s.", sentence(short.failure.Text), costsNothing(), lines[0], strings.Join(story, "; "))
+		"%s. %s Steps: %s.", say.Sentence(short.verdict.failure.Text), costsNothing(), lines[0], strings.Join(story, "; "))
 	if furtherTest != "" {
 		further := &result.Result{Lab: g.result.Lab, Test: furtherTest, Seed: g.result.Seed}
 		text += " One of your tests reproduces this run: " + again(g.order, further)
 	}
-	return &result.Note{Rule: short.failure.Rule, Text: text}, true
+	return &result.Note{Rule: short.verdict.failure.Rule, Text: text}, true
 }

@@ -59,8 +59,8 @@ func TestGeneratedFailureIsShortened(t *testing.T) {
 		g.shorten()
 		short, err := g.show()
 		require.NoError(t, err)
-		require.Equal(t, rule, short.failure.Rule)
-		require.Equal(t, []string{"The steps:", "     0.000s  step 7", "     0.000s  step 31"}, short.failure.Short)
+		require.Equal(t, rule, short.verdict.failure.Rule)
+		require.Equal(t, []string{"The steps:", "     0.000s  step 7", "     0.000s  step 31"}, short.verdict.failure.Short)
 	}
 }
 
@@ -82,7 +82,7 @@ func TestShorteningPaysForPolls(t *testing.T) {
 	require.Equal(t, 1+4, runs)
 	short, err := g.show()
 	require.NoError(t, err)
-	require.Equal(t, "Order", short.failure.Rule)
+	require.Equal(t, "Order", short.verdict.failure.Rule)
 }
 
 // If the story of a failure stays long, another run may have a shorter one.
@@ -117,9 +117,9 @@ func TestGeneratedFailureThatDoesNotRepeat(t *testing.T) {
 	g.shorten()
 	a, err := g.show()
 	require.NoError(t, err)
-	require.Equal(t, "Order", a.failure.Rule)
-	require.Len(t, a.failure.Short, 4)
-	require.Len(t, a.failure.Detail, 1)
+	require.Equal(t, "Order", a.verdict.failure.Rule)
+	require.Len(t, a.verdict.failure.Short, 4)
+	require.Len(t, a.verdict.failure.Detail, 1)
 }
 
 // Each process continues where the one before has ended. Here a process ends by a copy of the journal as it is then.
@@ -161,10 +161,10 @@ func TestFailureNamesTheFurtherTest(t *testing.T) {
 	a, err := g.show()
 	require.NoError(t, err)
 	a.addCommand(t.Name())
-	require.Empty(t, a.failure.Detail)
+	require.Empty(t, a.verdict.failure.Detail)
 	a.addCommand("TestFurther4A")
-	require.Len(t, a.failure.Detail, 1)
-	require.Contains(t, a.failure.Detail[0], fmt.Sprint(" TestFurther4A -seed ", g.result.Seed))
+	require.Len(t, a.verdict.failure.Detail, 1)
+	require.Contains(t, a.verdict.failure.Detail[0], fmt.Sprint(" TestFurther4A -seed ", g.result.Seed))
 }
 
 func TestLongStoryKeepsItsIntroduction(t *testing.T) {

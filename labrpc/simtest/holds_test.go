@@ -32,7 +32,7 @@ func twoKinds(t *testing.T, lab string, bound time.Duration) (runs [][]trace.Eve
 	x.result.Lab = lab
 	for seed := range uint64(60) {
 		r, _ := x.run(seed, explore.New(x.explorable().Random(seed), seed))
-		require.Nil(t, r.failure)
+		require.Nil(t, r.verdict.failure)
 		runs = append(runs, r.log.Trace().Events)
 	}
 	return runs

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"distlabs/labrpc"
+	"distlabs/labrpc/internal/diagnose"
 	"distlabs/labrpc/internal/say"
 	"distlabs/labrpc/order"
 	"distlabs/labrpc/result"
@@ -30,7 +31,7 @@ type Call struct {
 //	return node.State()
 func (w *World) Limit(c Call) (returned func()) {
 	timer := time.AfterFunc(CallLimit, func() {
-		if !w.run.bodyEnded.Load() && !w.run.failed() {
+		if !w.run.live.bodyEnded.Load() && !w.run.verdict.failed() {
 			w.fail(w.stuck(c))
 		}
 	})
@@ -53,7 +54,7 @@ func (w *World) stuck(c Call) *result.Failure {
 		f = w.run.failureOf(b)
 	}
 	f.Nodes = []int{int(c.Node)}
-	f.Detail = waiting(w.run.mine())
+	f.Detail = diagnose.Waiting(w.run.mine())
 	return f
 }
 

@@ -47,7 +47,7 @@ func TestCallsHaveALimit(t *testing.T) {
 			}
 			r, ended := newProcess(order.Order{}).newTest(t, Options{Nodes: 1}, body).run(1, nil)
 			require.True(t, ended, tc.name)
-			return r.failure
+			return r.verdict.failure
 		}
 		require.Nil(t, failureAfter(CallLimit-time.Second), tc.name)
 		f := failureAfter(CallLimit + time.Millisecond)

@@ -2,11 +2,12 @@ package simtest
 
 import (
 	"errors"
-	"fmt"
 	"slices"
 	"sync/atomic"
 	"time"
 
+	"distlabs/labrpc/internal/diagnose"
+	"distlabs/labrpc/internal/goroutines"
 	"distlabs/labrpc/result"
 	"distlabs/labrpc/trace"
 )
@@ -29,10 +30,10 @@ var errLoop = errors.New("endless loop of calls")
 
 // loops observes a run and counts repeated requests.
 type loops struct {
-	stacks         func() []goroutine // returns the goroutines of the run
-	active         atomic.Bool        // the test has used its World since the stacks were read
-	lastReceivedAt []time.Duration    // when a node last received something, by node
-	downSince      []time.Duration    // since when a node has been down, by node; 0 if it is up
+	stacks         func() []goroutines.Goroutine // returns the goroutines of the run
+	active         atomic.Bool                   // the test has used its World since the stacks were read
+	lastReceivedAt []time.Duration               // when a node last received something, by node
+	downSince      []time.Duration               // since when a node has been down, by node; 0 if it is up
 	seen           [1 << 10]repeated
 	reply          [1 << 10]*trace.Event // the last reply to a method of a node, by pairHash
 }
@@ -95,70 +96,35 @@ func (l *loops) count(e *trace.Event) error {
 		return nil
 	}
 	r.check += fewRepeats
-	byTest := func(g goroutine) bool { return g.node < 0 && calls(&g) }
+	byTest := func(g goroutines.Goroutine) bool { return g.Node < 0 && g.Calls() }
 	if l.active.Swap(false) && r.times < maxRepeats && slices.ContainsFunc(l.stacks(), byTest) {
 		return nil
 	}
 	return errLoop
 }
 
-// often returns the requests that have been repeated at least n times, the most frequent
-// first.
-func (l *loops) often(n int) (all []*repeated) {
-	for i := range l.seen {
-		if r := &l.seen[i]; r.times >= n {
-			all = append(all, r)
+// often returns the requests that have been repeated at least n times, the most frequent first.
+func (l *loops) often(n int) (all []diagnose.Repeat) {
+	for _, r := range l.seen {
+		if r.times < n {
+			continue
 		}
+		e := r.last
+		repeat := diagnose.Repeat{Request: e, Times: r.times, Since: r.since, DownSince: l.downSince[max(e.To, 0)]}
+		last := l.reply[pairHash(e.From, e.To, e.Method)%uint64(len(l.reply))]
+		if last != nil && last.From == e.To && last.To == e.From && last.Method == e.Method {
+			repeat.Reply = last
+		}
+		all = append(all, repeat)
 	}
-	slices.SortStableFunc(all, func(a, b *repeated) int { return b.times - a.times })
+	slices.SortStableFunc(all, func(a, b diagnose.Repeat) int { return b.Times - a.Times })
 	return all
 }
 
-// explain returns the failure of a run in which a loop of calls does not end.
-func (l *loops) explain() *result.Failure {
-	inside := l.stacks()
-	r := l.often(1)[0]
-	return &result.Failure{Cause: result.Budget, Rule: result.EndlessLoop, Nodes: []int{r.last.From}, Evidence: []int64{r.last.ID},
-		Text:   fmt.Sprintf("endless loop of calls: %s.", l.sentence(r, inside)),
-		Detail: l.describe(fewRepeats/2, inside)[1:], Why: whyEndless}
+// failure returns the failure of a run in which a loop of calls does not end.
+func (l *loops) failure() *result.Failure {
+	repeats := l.often(fewRepeats / 2)
+	f := failure(result.Budget, result.EndlessLoop, diagnose.EndlessLoop(repeats, l.stacks()))
+	f.Evidence = []int64{repeats[0].Request.ID}
+	return f
 }
-
-// describe lists the requests that have been repeated at least n times, and which of the
-// called nodes are down.
-func (l *loops) describe(n int, inside []goroutine) (lines []string) {
-	for _, r := range l.often(n) {
-		lines = append(lines, sentence(l.sentence(r, inside)))
-		if since := l.downSince[max(r.last.To, 0)]; since > 0 {
-			lines = append(lines, fmt.Sprintf("Node %d has been down since %s.", r.last.To, trace.Seconds(since)))
-		}
-	}
-	return atMost(lines)
-}
-
-// sentence names the nodes, the method, the place in the student's code and the last reply. The
-// goroutine that has sent the last request waits for its reply. If several of the node do, the most
-// frequent place is the likeliest.
-func (l *loops) sentence(r *repeated, inside []goroutine) string {
-	e := r.last
-	callers := slices.DeleteFunc(slices.Clone(inside), func(g goroutine) bool {
-		return !calls(&g) || g.node >= 0 && g.node != e.From
-	})
-	place := ""
-	if len(callers) > 0 {
-		place = " at " + usual(callers).place()
-	}
-	last := l.reply[pairHash(e.From, e.To, e.Method)%uint64(len(l.reply))]
-	answer := ""
-	isReply := last != nil && last.From == e.To && last.To == e.From && last.Method == e.Method
-	if isReply && last.Payload != nil {
-		answer = ", and the last reply was " + last.Payload.Text(mostAnswer)
-	}
-	return fmt.Sprintf("node %d has called %s on node %d%s %d times since %s, with the same arguments and without pausing%s",
-		e.From, e.Method, e.To, place, r.times, trace.Seconds(r.since), answer)
-}
-
-// mostAnswer is the largest size of a reply in a sentence, in bytes.
-const mostAnswer = 200
-
-// calls reports whether the student's code in g waits for a Call.
-func calls(g *goroutine) bool { return g.studentFrame() != nil && waitsIn(g) == "a Call" }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"distlabs/labrpc/internal/goroutines"
 	"distlabs/labrpc/result"
 	"distlabs/labrpc/trace"
 )
@@ -27,26 +28,26 @@ func repeat(l *loops, most int, pause time.Duration, before func()) int {
 }
 
 func TestOnlyEndlessLoopsAreStopped(t *testing.T) {
-	byNode := parseStacks("goroutine 8 [chan receive (durable), synctest bubble 7] {node: 1}:\n" +
+	byNode := goroutines.Parse("goroutine 8 [chan receive (durable), synctest bubble 7] {node: 1}:\n" +
 		"distlabs/labrpc.(*ClientEnd).Call(0xc000, {0x1, 0x2})\n\t/course/labrpc/call.go:12 +0x1\n" +
 		"distlabs/lab3-chord.(*Node).find(0xc000116000)\n\t/course/lab3-chord/node.go:88\n")
-	byTest := []goroutine{byNode[0]}
-	byTest[0].node = -1
+	byTest := []goroutines.Goroutine{byNode[0]}
+	byTest[0].Node = -1
 	const most = 2 * maxRepeats
 	idle := func() {}
 
-	l := &loops{stacks: func() []goroutine { return byNode }}
+	l := &loops{stacks: func() []goroutines.Goroutine { return byNode }}
 	require.Equal(t, fewRepeats, repeat(l, most, 0, func() { l.active.Store(true) }), "a loop of a node")
-	f := l.explain()
+	f := l.failure()
 	require.Equal(t, result.EndlessLoop, f.Rule)
 	require.Equal(t, []int{1}, f.Nodes)
 	require.Contains(t, f.Text, "node.go:88")
 
-	l = &loops{stacks: func() []goroutine { return byTest }}
+	l = &loops{stacks: func() []goroutines.Goroutine { return byTest }}
 	require.Equal(t, fewRepeats, repeat(l, most, 0, idle), "the test waits for a method that does not return")
-	l = &loops{stacks: func() []goroutine { return byTest }}
+	l = &loops{stacks: func() []goroutines.Goroutine { return byTest }}
 	require.Equal(t, maxRepeats, repeat(l, most, 0, func() { l.active.Store(true) }),
 		"the test calls a method again and again")
-	l = &loops{stacks: func() []goroutine { return byNode }}
+	l = &loops{stacks: func() []goroutines.Goroutine { return byNode }}
 	require.Equal(t, most, repeat(l, most, 1, idle), "heartbeats")
 }

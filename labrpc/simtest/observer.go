@@ -21,13 +21,13 @@ type Observer interface {
 
 // observedStates returns the changes that the run's observer sees in its events. There are none if there is no
 // observer, or if the beginning of the run is missing.
-func (r *run) observedStates(events []trace.Event) (changes []trace.Event) {
-	o, seen := r.reader.observer, r.reader.observed
-	if r.opt.Observer == nil || len(events) == 0 || events[0].ID > seen+1 {
+func (d *drawing) observedStates() (changes []trace.Event) {
+	events, o, seen := d.trace.Events, d.reader.observer, d.reader.observed
+	if d.opt.Observer == nil || len(events) == 0 || events[0].ID > seen+1 {
 		return nil
 	}
 	if o == nil {
-		o = r.opt.Observer()
+		o = d.opt.Observer()
 	}
 	events = events[seen+1-events[0].ID:]
 	lastStates := o.States
@@ -46,7 +46,7 @@ func (r *run) observedStates(events []trace.Event) (changes []trace.Event) {
 			now = o.States()
 		}
 		for node, states := range now {
-			states = r.labelled(states, node)
+			states = d.labelled(states, node)
 			changes = append(changes, explore.Changes(before[node], states, node, e.ID)...)
 			before[node] = states
 		}
@@ -55,9 +55,9 @@ func (r *run) observedStates(events []trace.Event) (changes []trace.Event) {
 }
 
 // labelled returns a copy of an observer's states in which each state has a source.
-func (r *run) labelled(states []explore.State, node int) []explore.State {
+func (d *drawing) labelled(states []explore.State, node int) []explore.State {
 	source := explore.Inferred
-	if slices.Contains(r.opt.Played, labrpc.NodeID(node)) {
+	if slices.Contains(d.opt.Played, labrpc.NodeID(node)) {
 		source = explore.Claimed
 	}
 	states = slices.Clone(states)

@@ -7,19 +7,19 @@ import (
 
 // SeeksOrigin reports whether this run repeats a failed one only to find out if the code of an earlier lab is wrong.
 // Its verdict does not count, so the test may put observers between the two layers, although they change the run.
-// Only tests with [Options.Layered] have such runs, and only with the flag -sim.watch.
-func (w *World) SeeksOrigin() bool { return w.run.seeksOrigin }
+// Only tests with [Options.Layered] have such runs, and only with [order.Recording.Watch].
+func (w *World) SeeksOrigin() bool { return w.run.watch.seeksOrigin }
 
 // Blame sets [result.Failure.Origin] in the failed run that this one repeats. Only the first call counts. It does not end the
 // run.
-func (w *World) Blame(lines ...string) { w.run.origin.CompareAndSwap(nil, &lines) }
+func (w *World) Blame(lines ...string) { w.run.watch.origin.CompareAndSwap(nil, &lines) }
 
 // seekOrigin repeats a failed run for [World.SeeksOrigin]. It returns false if it had to abandon the repetition.
 //
-// The grader does not use -sim.watch. So a graded run never blames an earlier lab, whose code may be the staff's.
+// The grader does not ask for that. So a graded run never blames an earlier lab, whose code may be the staff's.
 func (x *test) seekOrigin(r *run) (ended bool) {
 	wanted := x.order.Watch && x.opt.Layered && !x.order.RealTime && !labrpc.RaceEnabled
-	if !wanted || !r.failed() || !r.failure.Repeatable() {
+	if !wanted || !r.verdict.failed() || !r.verdict.failure.Repeatable() {
 		return true
 	}
 	var s *explore.Scheduler
@@ -27,7 +27,7 @@ func (x *test) seekOrigin(r *run) (ended bool) {
 		s = explore.New(&explore.Script{Steps: r.steps(), Settle: explore.Settle}, r.result.Seed)
 	}
 	again := x.begin(r.result.Seed, s)
-	again.seeksOrigin = true
+	again.watch.seeksOrigin = true
 	loud := silence()
 	ended = x.playAside(again)
 	loud()
@@ -35,8 +35,8 @@ func (x *test) seekOrigin(r *run) (ended bool) {
 		x.process.hadEndless = true
 		again.net.Load().Seize() // its goroutines may still run
 	}
-	if lines := again.origin.Load(); lines != nil {
-		r.failure.Origin = *lines
+	if lines := again.watch.origin.Load(); lines != nil {
+		r.verdict.failure.Origin = *lines
 	}
 	return ended
 }

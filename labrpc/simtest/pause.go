@@ -12,7 +12,7 @@ import (
 
 	"distlabs/labrpc"
 	"distlabs/labrpc/explore"
-	"distlabs/labrpc/result"
+	"distlabs/labrpc/internal/goroutines"
 	"distlabs/labrpc/stack"
 	_ "distlabs/labrpc/sync" // compiled into the student's files, so a release needs them
 	_ "distlabs/labrpc/sync/atomic"
@@ -51,7 +51,7 @@ func (r *run) allowPauses() (release func()) {
 	var mu sync.Mutex // held while pauser decides
 	labrpc.SetPauser(func(op string) {
 		net, at := r.net.Load(), stopOf(op)
-		if net == nil || at == nil || r.bodyEnded.Load() {
+		if net == nil || at == nil || r.live.bodyEnded.Load() {
 			return
 		}
 		node, where := trace.Nobody, ""
@@ -64,7 +64,7 @@ func (r *run) allowPauses() (release func()) {
 		})
 		mu.Unlock()
 		if length > 0 {
-			r.paused.Store(true)
+			r.live.paused.Store(true)
 			text := fmt.Sprintf("the goroutine of %s stopped for %v %s", where, length, at.Name)
 			net.Pause(labrpc.NodeID(node), at.Name, length, text)
 		}
@@ -111,7 +111,7 @@ func framesOf(pcs []uintptr) (all []stack.Frame) {
 // ownFrames returns the frames in the student's code, without functions that only lock or unlock a mutex.
 func ownFrames(pcs []uintptr) (own []stack.Frame) {
 	for _, f := range framesOf(pcs) {
-		if ofLab(&f) && (len(own) > 0 || !onlyLocks(&f)) {
+		if goroutines.OfLab(&f) && (len(own) > 0 || !goroutines.OnlyLocks(&f)) {
 			own = append(own, f)
 		}
 	}
@@ -135,8 +135,8 @@ func (r *run) mayStop() (node int, where string) {
 		return trace.Nobody, "nobody"
 	}
 	self, _ := stack.Self()
-	node = labelledNode(self)
-	if node < 0 || r.unreadable.Load() || self.Bubble() != r.bubbleID() {
+	node = goroutines.NodeOf(self)
+	if node < 0 || !r.bubble.holds(self) {
 		return trace.Nobody, "nobody"
 	}
 	return node, begun.(string)
@@ -150,11 +150,11 @@ func beginningOf(frames []stack.Frame) (where string) {
 		switch {
 		case f.Func == "distlabs/labrpc/simtest.(*World).Unhurried":
 			return where
-		case f.Func == "distlabs/labrpc.(*Network).boot", strings.HasSuffix(f.Func, ").Kill"), called && ofLab(&f):
+		case f.Func == "distlabs/labrpc.(*Network).boot", strings.HasSuffix(f.Func, ").Kill"), called && goroutines.OfLab(&f):
 			return ""
-		case ofLab(&f):
+		case goroutines.OfLab(&f):
 			where = functionOf(f.Name())
-		case ofTests(&f):
+		case goroutines.OfTests(&f):
 			called = true
 		}
 	}
@@ -189,21 +189,5 @@ func (w *World) Pauses() bool { return w.run.pauser != nil }
 
 // excuses reports whether a violation does not count because of a pause.
 func (r *run) excuses(b *trace.RuleError) bool {
-	return r.paused.Load() && (b.Late || !b.Async())
-}
-
-// excuse removes the failure of the run if a pause may be the reason.
-func (r *run) excuse() {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	f := r.failure
-	if f == nil || !r.paused.Load() {
-		return
-	}
-	holdsAlways := f.Cause == result.Violation && !f.Liveness && f.Async
-	if holdsAlways || f.Cause == result.Panicked || f.Cause == result.Misuse {
-		return
-	}
-	r.notes = append(r.notes, result.Note{Rule: f.Rule, Text: "does not count after a pause: " + f.Text})
-	r.failure = nil
+	return r.live.paused.Load() && (b.Late || !b.Async())
 }

@@ -31,7 +31,7 @@ func (x *test) suspects(seed uint64, r *run) (found *run, ended bool) {
 	for began, tries := ProcessorTime(), 0; ProcessorTime()-began < suspectsTime; tries++ {
 		if len(groups) == 0 {
 			var places []string
-			for _, pause := range r.lastPauses() {
+			for _, pause := range lastPauses(r.steps()) {
 				places = append(places, pause.Method)
 			}
 			if len(places) < 2 || len(places) <= fewSuspects && tries >= suspectTries {
@@ -49,7 +49,7 @@ func (x *test) suspects(seed uint64, r *run) (found *run, ended bool) {
 			next.net.Load().Seize()
 			return r, false
 		}
-		if f := next.failure; f != nil && f.Repeatable() && (r.failure == nil || f.Like(*r.failure)) {
+		if f := next.verdict.failure; f != nil && f.Repeatable() && (r.verdict.failure == nil || f.Like(*r.verdict.failure)) {
 			r = next
 			groups = nil
 			tries = 0
@@ -59,8 +59,8 @@ func (x *test) suspects(seed uint64, r *run) (found *run, ended bool) {
 }
 
 // lastPauses returns the last pause at each place, in the order of their times.
-func (r *run) lastPauses() (last []explore.Step) {
-	for _, step := range r.steps() {
+func lastPauses(steps []explore.Step) (last []explore.Step) {
+	for _, step := range steps {
 		if step.Kind == explore.Pause {
 			last = append(slices.DeleteFunc(last, func(s explore.Step) bool { return s.Method == step.Method }), step)
 		}
@@ -69,11 +69,11 @@ func (r *run) lastPauses() (last []explore.Step) {
 }
 
 // stopLines returns a line for each place at which goroutines have stopped in a run that has failed.
-func (r *run) stopLines() (lines []string) {
-	if r.failure == nil {
+func stopLines(r *run) (lines []string) {
+	if r.verdict.failure == nil {
 		return nil
 	}
-	last := r.lastPauses()
+	last := lastPauses(r.steps())
 	if more := len(last) - mostSuspects; more > 0 {
 		lines = []string{fmt.Sprintf("    … %d other places", more)}
 		last = last[more:]

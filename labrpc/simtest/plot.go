@@ -7,6 +7,7 @@ import (
 	"sync"
 	"time"
 
+	"distlabs/labrpc/internal/facts"
 	"distlabs/labrpc/internal/screen"
 	"distlabs/labrpc/order"
 	"distlabs/labrpc/result"
@@ -55,10 +56,10 @@ func (p *Plot) Take(step int) bool {
 
 // Tell adds a line to the story of the run. The first line is its introduction. The arguments must not change.
 func (p *Plot) Tell(format string, args ...any) {
-	if p.world.run.failed() {
+	if p.world.run.verdict.failed() {
 		return
 	}
-	_, events := p.world.run.budget.seen()
+	_, events := p.world.run.guards.budget.seen()
 	line := storyLine{at: p.world.Now(), events: events, format: format, args: args}
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -89,7 +90,7 @@ func (p *Plot) lines() (lines []string) {
 }
 
 // storyWith returns the story for a failure, with each act below the line that it follows.
-func (p *Plot) storyWith(acts []act) []string {
+func (p *Plot) storyWith(acts []facts.Act) []string {
 	introduction, rows, hasStory := p.history(acts)
 	if !hasStory {
 		return nil
@@ -99,7 +100,7 @@ func (p *Plot) storyWith(acts []act) []string {
 	for _, r := range rows {
 		switch {
 		case r.Node != "":
-			lines = append(lines, strings.Repeat(" ", len("     0.100s    "))+act{Row: r}.line(step))
+			lines = append(lines, strings.Repeat(" ", len("     0.100s    "))+facts.Act{Row: r}.Line(step))
 		case r.At == result.NoTime:
 			lines = append(lines, "    "+r.Text)
 		default:
@@ -111,17 +112,17 @@ func (p *Plot) storyWith(acts []act) []string {
 }
 
 // addTo replaces the history in the facts of the run by its story.
-func (p *Plot) addTo(facts *result.Facts, acts []act) {
+func (p *Plot) addTo(f *result.Facts, acts []facts.Act) {
 	if introduction, rows, hasStory := p.history(acts); hasStory {
-		facts.IsOnlyRecord = true
-		facts.Heading = introduction
-		facts.Rows = rows
+		f.IsOnlyRecord = true
+		f.Heading = introduction
+		f.Rows = rows
 	}
 }
 
 // history returns the story with each act after the step that it follows. Repeated steps are folded. If the story is
 // still long, it loses its first steps, but keeps their acts, because these show the variables at the failure.
-func (p *Plot) history(acts []act) (introduction string, rows []result.Row, hasStory bool) {
+func (p *Plot) history(acts []facts.Act) (introduction string, rows []result.Row, hasStory bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if len(p.story) == 0 {
@@ -153,9 +154,9 @@ func (p *Plot) history(acts []act) (introduction string, rows []result.Row, hasS
 }
 
 // lineBefore returns the index of the line that an act follows, or -1. p.mu must be held.
-func (p *Plot) lineBefore(a act) int {
+func (p *Plot) lineBefore(a facts.Act) int {
 	for i, line := range slices.Backward(p.story) {
-		if line.at < a.At || line.at == a.At && line.events <= a.moment.Event {
+		if line.at < a.At || line.at == a.At && line.events <= a.Moment.Event {
 			return i
 		}
 	}

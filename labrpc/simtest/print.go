@@ -7,6 +7,7 @@ import (
 
 	"distlabs/labrpc"
 	_ "distlabs/labrpc/fmt" // compiled into the student's files, so a release needs it
+	"distlabs/labrpc/internal/goroutines"
 	"distlabs/labrpc/stack"
 )
 
@@ -18,11 +19,11 @@ import (
 func (r *run) print(w *os.File, text string) {
 	self, _ := stack.Self()
 	net := r.net.Load()
-	if net == nil || r.unreadable.Load() || self.Bubble() != r.bubbleID() {
+	if net == nil || !r.bubble.holds(self) {
 		io.WriteString(w, text) // before or after the run, or from an earlier one
 		return
 	}
-	node := labrpc.NodeID(labelledNode(self))
+	node := labrpc.NodeID(goroutines.NodeOf(self))
 	if node < 0 { // the test has called a method of the student
 		node = net.Owner(stack.Addresses(stack.Text(1 << 14)))
 	}

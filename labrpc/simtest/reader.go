@@ -9,7 +9,6 @@ import (
 	"distlabs/labrpc"
 	"distlabs/labrpc/explore"
 	"distlabs/labrpc/internal/fields"
-	"distlabs/labrpc/result"
 	"distlabs/labrpc/trace"
 )
 
@@ -94,22 +93,24 @@ func (rd *reader) record(node int, states []explore.State, problem string, after
 }
 
 // readNodes reads the nodes that have had an event, or whose variables have changed. At the violation and at the end of
-// the test, it reads all nodes. All other goroutines must be blocked.
-func (r *run) readNodes(now time.Duration, changed []fields.Group, w *fields.Watcher) {
-	rd := &r.reader
+// the test, it reads all nodes. All other goroutines must be blocked. The result is false if reading has
+// changed a state.
+func (rd *reader) readNodes(
+	log *trace.Log, now time.Duration, hasEnded bool, changed []fields.Group, w *fields.Watcher,
+) (isHarmless bool) {
 	if !rd.isOn() || rd.hasEnded || rd.read.Load() == nil {
-		return
+		return true
 	}
 	rd.rounds++
-	rd.hasEnded = r.failed() || r.bodyEnded.Load()
-	events := r.log.Len()
+	rd.hasEnded = hasEnded
+	events := log.Len()
 	after, readsAll := events, rd.hasEnded
-	if last := r.log.Event(events); last != nil && last.At < now {
+	if last := log.Event(events); last != nil && last.At < now {
 		after++ // a timer has fired, whose events are still to come
 	}
 	if win := rd.window; win != nil && !rd.hasEnded {
 		if !win.Contains(events) {
-			return
+			return true
 		}
 		if rd.atViolation == 0 && win.Violation > 0 && events >= win.Violation-1 {
 			rd.atViolation, readsAll = events, true
@@ -139,13 +140,12 @@ func (r *run) readNodes(now time.Duration, changed []fields.Group, w *fields.Wat
 		}
 	}
 	if len(read) == 0 || !slices.ContainsFunc(w.Look(), isAssigned) {
-		return
+		return true
 	}
 	// An event loop may note the time and its reply whenever it is asked. That does no harm.
-	if slices.ContainsFunc(read, rd.readsDifferently) {
-		r.fail(&result.Failure{Cause: result.Undecided, Rule: changedByReading, Text: "reading a node's state changed that state."})
-	}
+	isHarmless = !slices.ContainsFunc(read, rd.readsDifferently)
 	w.Look() // so that these changes don't count as the node's next step
+	return isHarmless
 }
 
 // readsDifferently reads a node that has just been read, and reports whether the result is another one.

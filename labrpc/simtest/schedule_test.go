@@ -48,7 +48,7 @@ func searched(t *testing.T, events int, fails func() bool) (decides *run, runs i
 	passed.newLog(trace.Options{})
 	decides, ended := x.explore(passed, events)
 	require.True(t, ended)
-	if !decides.failed() {
+	if !decides.verdict.failed() {
 		require.Same(t, passed, decides)
 	}
 	return decides, runs
@@ -56,13 +56,13 @@ func searched(t *testing.T, events int, fails func() bool) (decides *run, runs i
 
 func TestExplore(t *testing.T) {
 	wrong, found := searched(t, 5000, func() bool { return true })
-	require.True(t, wrong.failed())
-	require.Equal(t, "InOrder", wrong.failure.Rule)
+	require.True(t, wrong.verdict.failed())
+	require.Equal(t, "InOrder", wrong.verdict.failure.Rule)
 
 	// A failure that does not repeat does not count.
 	var times atomic.Int64
 	once, runs := searched(t, 5000, func() bool { return times.Add(1) == 1 })
-	require.False(t, once.failed())
+	require.False(t, once.verdict.failed())
 	require.Greater(t, runs, found, "the search continues")
 
 	// Each run costs at least a hundred events.

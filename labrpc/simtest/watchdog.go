@@ -1,11 +1,16 @@
 package simtest
 
 import (
+	"os"
+	"path/filepath"
 	"runtime"
 	"slices"
 	"strings"
 	"time"
 
+	"distlabs/labrpc/internal/diagnose"
+	"distlabs/labrpc/internal/goroutines"
+	"distlabs/labrpc/internal/project"
 	"distlabs/labrpc/result"
 )
 
@@ -52,36 +57,38 @@ type pulse struct {
 	events int64
 }
 
-// A watchdog detects that virtual time has stopped, and explains why.
+// A watchdog detects that virtual time has stopped.
 type watchdog struct {
 	pulse  func() pulse
-	bubble func() string        // the number of the bubble; "" before it exists
-	used   func() time.Duration // processor time of the process, on all processors together
-	stacks func() []goroutine   // returns all goroutines
+	bubble func() string                 // the number of the bubble; "" before it exists
+	used   func() time.Duration          // processor time of the process, on all processors together
+	stacks func() []goroutines.Goroutine // returns all goroutines
+
+	isUnattended bool // see [order.Caller.IsUnattended]
 
 	// onlyDeadlocks turns off the failures that depend on how long something takes.
 	onlyDeadlocks bool
 	// hasFailed is set when the run has failed and its nodes were killed, so that a loop can only delay its end.
 	hasFailed bool
 
-	progress       pulse               // the pulse at the last progress
-	usedBefore     time.Duration       // the result of used at that time
-	dumps          int                 // number of dumps that were counted since then
-	lastCounted    float64             // the result of usedLooks at the last of these dumps
-	looks          int                 // number of looks since then
-	lastDumpLook   int                 // the look of the last dump
-	lastDumpPulse  pulse               // the pulse at the last dump
-	frozen         []goroutine         // the goroutines that stopped virtual time in the last dump
-	seen           map[int64]*sighting // the goroutines of the code under test by their IDs, in all dumps
-	harnessRunning int                 // number of running goroutines of the harness, in all dumps
+	progress       pulse                  // the pulse at the last progress
+	usedBefore     time.Duration          // the result of used at that time
+	dumps          int                    // number of dumps that were counted since then
+	lastCounted    float64                // the result of usedLooks at the last of these dumps
+	looks          int                    // number of looks since then
+	lastDumpLook   int                    // the look of the last dump
+	lastDumpPulse  pulse                  // the pulse at the last dump
+	frozen         []goroutines.Goroutine // the goroutines that stopped virtual time in the last dump
+	seen           map[int64]*sighting    // the goroutines of the code under test by their IDs, in all dumps
+	harnessRunning int                    // number of running goroutines of the harness, in all dumps
 }
 
 // A sighting describes one goroutine in several dumps.
 type sighting struct {
-	call   string      // see goroutine.call
-	ran    []goroutine // its stacks when it was running
-	waited []goroutine // its stacks when it waited for virtual time
-	queued int         // how often it waited for a lock or for the machine while another goroutine had its turn
+	call   string                 // see Goroutine.Call
+	ran    []goroutines.Goroutine // its stacks when it was running
+	waited []goroutines.Goroutine // its stacks when it waited for virtual time
+	queued int                    // how often it waited for a lock or for the machine while another goroutine had its turn
 }
 
 // busy returns the number of dumps in which the goroutine ran or was waiting for its turn. Loops that print take turns
@@ -93,19 +100,6 @@ func (s *sighting) busy() int {
 	return len(s.ran) + s.queued
 }
 
-// usual returns the most frequent of several stacks.
-func usual(seen []goroutine) *goroutine {
-	times := make(map[string]int)
-	best := &seen[0]
-	for i := range seen {
-		place := seen[i].place()
-		if times[place]++; times[place] > times[best.place()] {
-			best = &seen[i]
-		}
-	}
-	return best
-}
-
 // look returns a failure if virtual time has stopped for ever.
 func (w *watchdog) look() *result.Failure {
 	now, used := w.pulse(), w.used()
@@ -115,16 +109,16 @@ func (w *watchdog) look() *result.Failure {
 		now.events-w.progress.events >= max(1, int64(had*eventsEachLook)) {
 		*w = watchdog{
 			pulse: w.pulse, bubble: w.bubble, used: w.used, stacks: w.stacks, onlyDeadlocks: w.onlyDeadlocks,
-			hasFailed: w.hasFailed, progress: now, usedBefore: used,
+			isUnattended: w.isUnattended, hasFailed: w.hasFailed, progress: now, usedBefore: used,
 		}
 		return nil
 	}
 	if w.looks < suspicious || w.lastDumpLook > 0 && w.looks-w.lastDumpLook < between {
 		return nil
 	}
-	var inside []goroutine
+	var inside []goroutines.Goroutine
 	for _, g := range w.stacks() {
-		if g.bubble == w.bubble() && g.bubble != "" {
+		if g.BubbleID == w.bubble() && g.BubbleID != "" {
 			inside = append(inside, g)
 		}
 	}
@@ -133,7 +127,7 @@ func (w *watchdog) look() *result.Failure {
 	w.frozen = frozen(inside)
 	unchanged := w.frozen != nil && stood && same(w.frozen, before)
 	if isDeadlock := unchanged && !slices.ContainsFunc(w.frozen, system); isDeadlock {
-		return explainFreeze(w.frozen, inside)
+		return w.freeze(inside)
 	}
 	if w.onlyDeadlocks {
 		return nil
@@ -147,9 +141,9 @@ func (w *watchdog) look() *result.Failure {
 	isOverdue := had >= patience || w.hasFailed && had >= patienceAfterFailure && w.dumps > 1
 	switch {
 	case unchanged && w.looks >= patience:
-		return explainFreeze(w.frozen, inside)
+		return w.freeze(inside)
 	case isOverdue && w.frozen == nil:
-		return w.explainSpin(inside, time.Duration(had*float64(look)))
+		return w.spin(inside, time.Duration(had*float64(look)))
 	}
 	return nil
 }
@@ -161,15 +155,15 @@ func (w *watchdog) usedLooks(used time.Duration) float64 {
 }
 
 // sight records which goroutines run and which wait. If none runs, those that wait for the machine count as running.
-func (w *watchdog) sight(inside []goroutine) {
+func (w *watchdog) sight(inside []goroutines.Goroutine) {
 	if w.seen == nil {
 		w.seen = make(map[int64]*sighting)
 	}
 	forMachine := onlyMachineIsBusy(inside)
 	for _, g := range inside {
-		runs := g.Runs() || forMachine && g.waitsForMachine()
-		if g.harness() {
-			if runs && !g.keepsTime() {
+		runs := g.Runs() || forMachine && g.WaitsForMachine()
+		if g.OfHarness() {
+			if runs && !g.KeepsTime() {
 				w.harnessRunning++
 			}
 			continue
@@ -179,39 +173,39 @@ func (w *watchdog) sight(inside []goroutine) {
 			s = new(sighting)
 			w.seen[g.ID] = s
 		}
-		if call := g.call(); call != s.call { // the call has returned, which is progress
+		if call := g.Call(); call != s.call { // the call has returned, which is progress
 			*s = sighting{call: call}
 		}
 		switch {
-		case g.durable(), sleeps(&g):
+		case g.Durable(), g.Sleeps():
 			s.waited = append(s.waited, g)
 		case runs:
 			s.ran = append(s.ran, g)
-		case g.waitsForMachine(), strings.HasPrefix(g.State, "sync."):
+		case g.WaitsForMachine(), strings.HasPrefix(g.State, "sync."):
 			s.queued++
 		}
 	}
 }
 
 // onlyMachineIsBusy reports whether no goroutine runs, but one is printing or waits for the garbage collector.
-func onlyMachineIsBusy(inside []goroutine) (busy bool) {
+func onlyMachineIsBusy(inside []goroutines.Goroutine) (busy bool) {
 	for _, g := range inside {
 		if g.Runs() {
 			return false
 		}
-		busy = busy || g.waitsForMachine()
+		busy = busy || g.WaitsForMachine()
 	}
 	return busy
 }
 
 // frozen returns the goroutines that stop virtual time: those that wait for something
 // outside the bubble. It returns nil if any goroutine runs.
-func frozen(inside []goroutine) (stuck []goroutine) {
+func frozen(inside []goroutines.Goroutine) (stuck []goroutines.Goroutine) {
 	for _, g := range inside {
 		switch {
-		case g.Runs(), g.waitsForMachine():
+		case g.Runs(), g.WaitsForMachine():
 			return nil
-		case !g.durable() && g.State != "synctest.Run" && g.State != "synctest.Wait":
+		case !g.Durable() && g.State != "synctest.Run" && g.State != "synctest.Wait":
 			stuck = append(stuck, g)
 		}
 	}
@@ -220,7 +214,7 @@ func frozen(inside []goroutine) (stuck []goroutine) {
 
 // system reports whether a goroutine waits for the operating system or the Go runtime,
 // which may only be slow.
-func system(g goroutine) bool {
+func system(g goroutines.Goroutine) bool {
 	for _, state := range []string{"sync.", "chan ", "select"} {
 		if strings.HasPrefix(g.State, state) {
 			return false
@@ -229,15 +223,86 @@ func system(g goroutine) bool {
 	return true
 }
 
-func same(a, b []goroutine) bool {
-	return slices.EqualFunc(a, b, func(x, y goroutine) bool { return x.ID == y.ID && x.State == y.State })
+func same(a, b []goroutines.Goroutine) bool {
+	return slices.EqualFunc(a, b, func(x, y goroutines.Goroutine) bool { return x.ID == y.ID && x.State == y.State })
 }
 
 // spinsAfterFailure reports whether the run failed for another reason, and was then abandoned because a goroutine kept
 // running after Kill. Everything until the failure was recorded as usual.
 func (r *run) spinsAfterFailure() bool {
-	r.mu.Lock()
-	defer r.mu.Unlock()
+	r.verdict.mu.Lock()
+	defer r.verdict.mu.Unlock()
 	isSpin := func(n result.Note) bool { return n.Rule == result.BusyLoop || n.Rule == result.TinySleeps }
-	return r.killed.Load() && slices.ContainsFunc(r.notes, isSpin)
+	return r.live.killed.Load() && slices.ContainsFunc(r.verdict.notes, isSpin)
+}
+
+// spin returns the failure of a run in which a goroutine runs all the time, or waits for such short times that
+// virtual time hardly passes. had is the processor time that the process used meanwhile.
+//
+// It returns nil if the code under test was seen running no more often than the test,
+// which may compute for long, or if each of its goroutines was seen only part of the
+// time: then the run makes progress.
+func (w *watchdog) spin(inside []goroutines.Goroutine, had time.Duration) *result.Failure {
+	var most *sighting
+	computed := 0 // how often goroutines ran that were never seen waiting
+	for _, s := range w.seen {
+		if len(s.waited) == 0 {
+			computed += len(s.ran)
+		}
+	}
+	for i := range inside { // in the order of the dump, so that the result is deterministic
+		g := &inside[i]
+		s := w.seen[g.ID]
+		if s == nil || len(s.ran) == 0 && !g.Sleeps() {
+			continue
+		}
+		if most == nil || len(s.ran) > len(most.ran) {
+			most = s
+		}
+	}
+	switch {
+	case most == nil, w.harnessRunning > len(most.ran):
+		return nil
+	case len(most.waited) > 0 && computed > len(most.ran):
+		return nil
+	case len(most.waited) > 0:
+		return failure(result.Stalled, result.TinySleeps, diagnose.TinySleeps(w.spinOf(most, most.waited, had)))
+	case float64(most.busy()) < mostDumps*float64(w.dumps):
+		return nil
+	}
+	return failure(result.Stalled, result.BusyLoop, diagnose.BusyLoop(w.spinOf(most, most.ran, had)))
+}
+
+// spinOf collects what a diagnosis needs about a goroutine that stops virtual time. typical holds the stacks that show
+// what it mostly does.
+func (w *watchdog) spinOf(s *sighting, typical []goroutines.Goroutine, had time.Duration) diagnose.Spin {
+	g := goroutines.Usual(typical)
+	stacks := slices.Concat(s.ran, s.waited, w.samples(g))
+	return diagnose.Spin{Goroutine: g, Stacks: stacks, Now: w.progress.now, Used: had, Limit: patience * look}
+}
+
+// spinSamples is the number of further stacks that are read after a loop has been found. It makes it very unlikely that
+// they all miss the loop's use of the clock.
+const spinSamples = 40
+
+// samples returns further stacks of a goroutine, and of the student's other running goroutines, because a loop may
+// leave its timer to one of them.
+func (w *watchdog) samples(of *goroutines.Goroutine) (all []goroutines.Goroutine) {
+	for range spinSamples {
+		runtime.Gosched()
+		for _, g := range w.stacks() {
+			if g.ID == of.ID || g.BubbleID == of.BubbleID && g.Runs() && !g.OfHarness() {
+				all = append(all, g)
+			}
+		}
+	}
+	return all
+}
+
+// freeze returns the failure of a run in which all goroutines wait, and the frozen ones stop virtual time.
+func (w *watchdog) freeze(inside []goroutines.Goroutine) *result.Failure {
+	dir, _ := os.Getwd() // a student's own tests run in the folder of a lab or the project
+	name := filepath.Base(dir)
+	hasSources := !w.isUnattended && (goroutines.IsLab(name) || name == project.Folder)
+	return failure(result.Stalled, result.StoppedClock, diagnose.Freeze(w.frozen, inside, hasSources))
 }

@@ -5,10 +5,13 @@ import (
 	"io"
 	"math/rand/v2"
 	"runtime"
+	"runtime/debug"
 	"sync"
 	"time"
 
 	"distlabs/labrpc"
+	"distlabs/labrpc/internal/diagnose"
+	"distlabs/labrpc/internal/goroutines"
 	"distlabs/labrpc/internal/say"
 	"distlabs/labrpc/result"
 	"distlabs/labrpc/trace"
@@ -54,10 +57,10 @@ func (w *World) Rand() *rand.Rand { return w.rand }
 // Now returns the virtual time since the run began. In a function of [World.AfterRun], it returns the time at which the
 // test ended.
 func (w *World) Now() time.Duration {
-	if ended := w.run.finalTime.Load(); ended != nil {
+	if ended := w.run.live.finalTime.Load(); ended != nil {
 		return *ended // the network would read the real clock now
 	}
-	w.run.loops.active.Store(true)
+	w.run.guards.loops.active.Store(true)
 	return w.net.Now()
 }
 
@@ -98,7 +101,7 @@ func (w *World) Fail(b *trace.RuleError) {
 }
 
 func (w *World) fail(f *result.Failure) {
-	if !w.run.stopping.Load() {
+	if !w.run.live.stopping.Load() {
 		w.addWaitingHandler(f)
 		w.run.fail(f)
 	}
@@ -125,15 +128,15 @@ func (w *World) AtEnd(f func()) {
 // that take long: the network and virtual time have ended, and f runs in real time. An
 // error fails the run, like a checker's error.
 func (w *World) AfterRun(f func() error) {
-	w.run.mu.Lock()
-	defer w.run.mu.Unlock()
-	w.run.finalChecks = append(w.run.finalChecks, f)
+	w.run.verdict.mu.Lock()
+	defer w.run.verdict.mu.Unlock()
+	w.run.verdict.finalChecks = append(w.run.verdict.finalChecks, f)
 }
 
 // Count adds n to a counter in the result of the run.
 func (w *World) Count(name string, n int64) {
-	w.run.mu.Lock()
-	defer w.run.mu.Unlock()
+	w.run.verdict.mu.Lock()
+	defer w.run.verdict.mu.Unlock()
 	if w.run.result.Counts == nil {
 		w.run.result.Counts = make(map[string]int64)
 	}
@@ -144,14 +147,14 @@ func (w *World) Count(name string, n int64) {
 // than [MaxArtifact] is not kept. Of two files with the same name, the first is kept.
 // Functions of AfterRun may call it as well.
 func (w *World) Artifact(name string, write func(io.Writer) error) {
-	w.run.mu.Lock()
-	defer w.run.mu.Unlock()
+	w.run.verdict.mu.Lock()
+	defer w.run.verdict.mu.Unlock()
 	w.run.artifacts = append(w.run.artifacts, artifact{name, write})
 }
 
 // Errorf fails the run and returns. Assertion libraries call it.
 func (w *World) Errorf(format string, args ...any) {
-	w.fail(assertion(fmt.Sprintf(format, args...)))
+	w.fail(failure(result.Asserted, result.Assertion, diagnose.Assertion(fmt.Sprintf(format, args...))))
 }
 
 // FailNow ends the test.
@@ -168,15 +171,16 @@ func (w *World) Helper() {}
 // short run.
 func (w *World) Recover() {
 	if p := recover(); p != nil {
-		w.run.bodyPanic(p)
+		e := diagnose.Panic(p, goroutines.Parse(string(debug.Stack())), w.run.mine)
+		w.run.fail(failure(result.Panicked, result.BodyPanic, e))
 	}
 }
 
 // alive ends the calling goroutine if the run has failed.
 func (w *World) alive() {
-	w.run.loops.active.Store(true)
-	w.run.floods.TestActed()
-	if w.run.failed() {
+	w.run.guards.loops.active.Store(true)
+	w.run.guards.floods.TestActed()
+	if w.run.verdict.failed() {
 		runtime.Goexit()
 	}
 }
@@ -201,4 +205,26 @@ func (w *World) end() {
 	case <-done:
 	case <-time.After(drain):
 	}
+}
+
+// Where returns the positions in the code under test at which the goroutines of a node
+// wait: "client.go:84, in (*Clerk).do, waits: chan receive". Goroutines that only wait for their next
+// task come last.
+func (w *World) Where(id labrpc.NodeID) []string {
+	return diagnose.Where(int(id), w.run.mine(), false)
+}
+
+// Stuck is like [World.Where], but leaves out the goroutines that sleep, wait for a Call, or wait for their next task.
+// These are what a healthy node looks like, so they would only distract from a failure. It keeps all handlers,
+// because each of them still owes a reply.
+func (w *World) Stuck(id labrpc.NodeID) []string {
+	return diagnose.Where(int(id), w.run.mine(), true)
+}
+
+// Measured records a short table of measurements that earn no points, such as the cost of a design. If the run passes,
+// "lab test" and the student's report show these lines.
+func (w *World) Measured(lines []string) {
+	w.run.verdict.mu.Lock()
+	defer w.run.verdict.mu.Unlock()
+	w.run.result.Measured = lines
 }

@@ -13,13 +13,13 @@ import (
 
 // namesOfFailures lists the files that name the failures of all labs, each with a pattern for these names.
 var namesOfFailures = map[string]string{
-	"grader/marks/*.go":            `Rule(?::| =) +"(\w+)"`,
-	"grader/runner/*.go":           `Rule(?::| =) +"(\w+)"`,
-	"labrpc/*.go":                  `Rule: +"(\w+)"`,
-	"labrpc/result/failure.go":     `(?m)^\t\w+ += "([A-Z]\w+)"`,
-	"labrpc/simtest/unreadable.go": `(?m)^const \w+ = "([A-Z]\w+)"`,
-	"labrpc/stack/endings.go":      `(?m)^\t\w+ += "([A-Z]\w+)"`,
-	"labgob/internal/*/*.go":       `(?m)^\t\w+ += "([A-Z]\w+)"`,
+	"grader/marks/*.go":        `Rule(?::| =) +"(\w+)"`,
+	"grader/runner/*.go":       `Rule(?::| =) +"(\w+)"`,
+	"labrpc/*.go":              `Rule: +"(\w+)"`,
+	"labrpc/result/failure.go": `(?m)^\t\w+ += "([A-Z]\w+)"`,
+	"labrpc/simtest/bubble.go": `(?m)^const \w+ = "([A-Z]\w+)"`,
+	"labrpc/stack/endings.go":  `(?m)^\t\w+ += "([A-Z]\w+)"`,
+	"labgob/internal/*/*.go":   `(?m)^\t\w+ += "([A-Z]\w+)"`,
 }
 
 // A student can look up each name that a report or the command lab gives to a failure.

@@ -121,6 +121,20 @@ func TestScoringOnlyReadsResults(t *testing.T) {
 	}
 }
 
+// Explaining a failure can't change its verdict, because these packages can reach neither the run nor the test.
+func TestExplanationsDoNotReachTheVerdict(t *testing.T) {
+	enterRepository(t)
+	for pkg, forbidden := range map[string][]string{
+		"./labrpc/internal/diagnose": {"testing", "distlabs/labrpc/simtest", "distlabs/labrpc/result", "distlabs/labrpc"},
+		"./labrpc/internal/facts":    {"testing", "distlabs/labrpc/simtest"},
+	} {
+		linked := strings.Fields(output(t, "go", "list", "-deps", pkg))
+		for _, name := range forbidden {
+			assert.NotContains(t, linked, name, pkg)
+		}
+	}
+}
+
 func TestRulesOfImport(t *testing.T) {
 	for _, allowed := range [][2]string{
 		{"grader", "grader/cli"},

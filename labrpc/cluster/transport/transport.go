@@ -87,7 +87,7 @@ type Transport struct {
 // New returns a transport without connections.
 func New(n *labrpc.Network, key string) *Transport {
 	return &Transport{
-		seam:     outside.Of(n),
+		seam:     n.Outside(),
 		hello:    "distlabs cluster 1 " + key,
 		most:     MaxMessage,
 		peers:    make(map[labrpc.NodeID]*peer),

@@ -23,11 +23,6 @@ const (
 	coincidences = 20
 )
 
-// Watch makes the network of a *labrpc.Config report each Call from its dispatcher. The trace doesn't show all calls,
-// because a request isn't sent while its node waits for the disk, or after a crash. Package labrpc sets Watch, so that
-// this need not be part of its API.
-var Watch func(config any, called func(r Route, at time.Duration))
-
 // A Route identifies the requests with which one node calls a method of another.
 type Route struct {
 	From, To int

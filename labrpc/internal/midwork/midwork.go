@@ -11,12 +11,6 @@ const (
 	AfterReply    = "crash after reply"
 )
 
-// CrashAt is like Network.CrashAt, but is for a scheduler, which runs in the network's dispatcher and can't wait for it.
-// The dispatcher calls reached after the crash.
-//
-// Package labrpc sets CrashAt. network is a *labrpc.Network, and point is a labrpc.CrashPoint.
-var CrashAt func(network any, node int, point any, reached func()) Point
-
 // A Point is a crash point that has been set. Only the dispatcher may call its methods.
 type Point interface {
 	// Remaining returns the number that the point would have if it were set now. The result is below 1 if it

@@ -13,9 +13,6 @@ import (
 	"distlabs/labrpc/trace"
 )
 
-// Of returns the functions of a *labrpc.Network. Package labrpc sets it.
-var Of func(network any) Network
-
 // A Network is a labrpc.Network whose nodes are in several processes. Nodes are given by their
 // numbers.
 type Network interface {

@@ -2,7 +2,10 @@
 package say
 
 import (
+	"cmp"
 	"fmt"
+	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -43,4 +46,24 @@ func Span(d time.Duration) string {
 		return d.String()
 	}
 	return strconv.FormatFloat(d.Seconds(), 'f', -1, 64) + "s"
+}
+
+// Sentence adds a capital letter and a full stop.
+func Sentence(words string) string { return strings.ToUpper(words[:1]) + words[1:] + "." }
+
+// NodesIn returns the nodes that a text names, by their names or as "node 3", in the order of the text.
+func NodesIn(text string, names []string) (nodes []int) {
+	positions := make(map[int]int)
+	for node, name := range names {
+		pattern := regexp.QuoteMeta(name)
+		if numbered := fmt.Sprint("node ", node); !slices.Contains(names, numbered) {
+			pattern += "|" + numbered
+		}
+		if at := regexp.MustCompile(`(?i)\b(?:` + pattern + `)\b`).FindStringIndex(text); at != nil {
+			nodes = append(nodes, node)
+			positions[node] = at[0]
+		}
+	}
+	slices.SortStableFunc(nodes, func(a, b int) int { return cmp.Compare(positions[a], positions[b]) })
+	return nodes
 }

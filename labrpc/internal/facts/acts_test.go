@@ -1,0 +1,81 @@
+package facts
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"distlabs/labrpc/internal/fields"
+	"distlabs/labrpc/internal/screen"
+	"distlabs/labrpc/result"
+	"distlabs/labrpc/stack"
+	"distlabs/labrpc/trace"
+)
+
+func TestWhichActsAFailureShows(t *testing.T) {
+	at := func(function string) stack.Frame {
+		return stack.Frame{Func: "distlabs/lab0-toy." + function, File: "lab0-toy/node.go", Line: len(function)}
+	}
+	sets := func(node int, ms time.Duration, field, value string) fields.Group {
+		change := fields.Change{Field: field, Old: "0", New: value, Place: at("set")}
+		return fields.Group{At: ms * time.Millisecond, Event: int64(ms), Node: node, Changes: []fields.Change{change}}
+	}
+	prints := func(id int64, text string) trace.Event { return trace.Event{ID: id, Kind: trace.LogLine, Text: text} }
+	for _, c := range []struct {
+		name string
+		run  Run
+		want []string
+	}{{
+		name: "only the last change of each variable",
+		run:  Run{Changes: []fields.Group{sets(0, 1, "term", "1"), sets(0, 2, "vote", "5"), sets(0, 3, "term", "2")}},
+		want: []string{"a: vote 0 → 5", "a: term 0 → 2"},
+	}, {
+		name: "nothing of other nodes, or after the failure",
+		run:  Run{Changes: []fields.Group{sets(0, 1, "term", "1"), sets(1, 2, "term", "7"), sets(0, 11, "term", "2")}},
+		want: []string{"a: term 0 → 1"},
+	}, {
+		name: "no line that was printed after the violating event",
+		run:  Run{Trace: trace.Trace{Events: []trace.Event{prints(1, "before"), prints(2, "after")}}, ViolatingEvent: 1},
+		want: []string{"a: prints: before"},
+	}, {
+		name: "the cited reply, and not a later one",
+		run: Run{
+			Evidence: []*trace.Event{{Kind: trace.Send, Reply: true, Call: 1}},
+			Replies:  []fields.Reply{{Call: 1, Place: at("refuse")}, {Call: 2, Place: at("accept")}},
+		},
+		want: []string{"a: sets its reply (node.go:6, in refuse)"},
+	}} {
+		t.Run(c.name, func(t *testing.T) {
+			r := c.run
+			r.Names, r.Nodes, r.IsWatched = []string{"a", "b"}, []int{0, 1}, true
+			r.Failure = &result.Failure{Cause: result.Violation, Nodes: []int{0}, At: 10 * time.Millisecond}
+			var shown []string
+			for _, a := range r.Acts() {
+				shown = append(shown, strings.TrimSuffix(screen.Sentence(&a.Row), " (node.go:3, in set)"))
+			}
+			require.Equal(t, c.want, shown)
+		})
+	}
+}
+
+// A change that a node made once, long ago, must not give way to its routine.
+func TestRareActsComeEarly(t *testing.T) {
+	var acts []Act
+	for i, text := range []string{"forms", "avoids", "stabilises", "replies", "pings"} {
+		a := Act{Row: result.Row{Text: text}, Moment: fields.Moment{At: time.Duration(i)}, order: i, times: 100}
+		if i < 2 {
+			a.times = 1
+		}
+		acts = append(acts, a)
+	}
+	var texts []string
+	for _, a := range latestAndRarest(acts) {
+		texts = append(texts, a.Text)
+	}
+	require.Equal(t, []string{"pings", "avoids", "replies", "forms", "stabilises"}, texts)
+
+	acts[3].Place.Func, acts[4].Place.Func = "Ping", "Ping"
+	require.Equal(t, "replies", latestAndRarest(acts)[4].Text, "a function's second act comes last")
+}
