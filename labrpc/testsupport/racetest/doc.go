@@ -8,9 +8,9 @@
 // It contains only tests. The programs that they run are in testdata/racy. Each
 // runs in its own processes. The following command prints the results as tables:
 //
-//	go test ./labrpc/tool/racetest -v
+//	go test ./labrpc/testsupport/racetest -v
 //
 // By default there are few seeds. Flags set larger numbers:
 //
-//	go test ./labrpc/tool/racetest -v -timeout 1h -race.processes=10 -race.clean=1000 -race.same=200
+//	go test ./labrpc/testsupport/racetest -v -timeout 1h -race.processes=10 -race.clean=1000 -race.same=200
 package racetest

@@ -31,7 +31,7 @@ var (
 // programs is the folder of the programs, and racy the path of their package.
 const (
 	programs = "testdata/racy"
-	racy     = "distlabs/labrpc/tool/racetest/testdata/racy."
+	racy     = "distlabs/labrpc/testsupport/racetest/testdata/racy."
 )
 
 // binaries are the programs, compiled with and without the race detector.
