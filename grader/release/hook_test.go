@@ -104,6 +104,31 @@ func TestTheHookIgnoresOptionsForPatterns(t *testing.T) {
 	require.True(t, c.pushes("students", "student:main"))
 }
 
+func TestTheHookSeesWhatIsReallySent(t *testing.T) {
+	c, _ := guarded(t)
+	c.do("tag", "tree", "main^{tree}")
+	c.do("tag", "-a", "-m", "annotated", "folder", "main:solutions")
+	require.False(t, c.pushes("students", "tree"))
+	require.False(t, c.pushes("students", "folder"))
+	require.True(t, c.pushes(c.addRemote("origin"), "tree"))
+
+	c.do("rm", "-rq", "--ignore-unmatch", "solutions", "grader")
+	c.do("commit", "-qm", "for the students")
+	c.do("replace", "--graft", "HEAD")
+	require.False(t, c.pushes("students", "main"))
+}
+
+func TestTheNextTermMayHaveTheSameURL(t *testing.T) {
+	c, students := guarded(t)
+	labs := []string{"lab1-toy"}
+	require.NoError(t, c.AllowSolutions(t.Context(), "student", labs))
+	c.growNext(Options{Labs: labs, Reference: labs})
+	require.True(t, c.pushes("students", "student:main"))
+	require.NoError(t, os.RemoveAll(students))
+	c.do("init", "-q", "--bare", students)
+	require.False(t, c.pushes("students", "student:main"))
+}
+
 func TestTheHookGuardsASecondWorktree(t *testing.T) {
 	c, _ := guarded(t)
 	c.do("config", "core.hooksPath", ".git/hooks")
@@ -157,6 +182,7 @@ func TestSpellingsOfTheStudentsURL(t *testing.T) {
 
 func TestAnOldHookIsReplaced(t *testing.T) {
 	require.Equal(t, prePush, withGuardFirst(firstPrePush))
+	require.Equal(t, prePush+"own\n", withGuardFirst(secondPrePush+"own\n"))
 	c, _ := guarded(t)
 	c.grow(Options{})
 	t.Setenv("GIT_LITERAL_PATHSPECS", "1")
@@ -185,6 +211,8 @@ func TestANewRepositoryGetsNoOldSolution(t *testing.T) {
 	}
 	handOut()
 	c.growNext(Options{Labs: []string{"lab2-shop"}})
+	require.True(t, c.pushes("--dry-run", "students", "student:main"))
+	require.False(t, c.pushes(c.addRemote("other"), "student:main"), "the request was about one class")
 	require.True(t, c.pushes("students", "student~:refs/heads/main"), "a course may begin with a solution")
 	require.True(t, c.pushes("students", "student:extra"))
 

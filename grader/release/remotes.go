@@ -13,7 +13,7 @@ const studentsRemote = "students"
 // These git settings hold lists. The hook reads the first two.
 const (
 	privateRemotes = "distlabs.privateRemote" // further remotes that only the staff can read
-	newSolutions   = "distlabs.newSolution"   // labs whose solutions the next push may take to a new repository
+	newSolutions   = "distlabs.newSolution"   // labs whose solutions may go to a new repository; the hook notes their use
 	undoneReleases = "distlabs.undone"        // commits that a backup may still have
 )
 
