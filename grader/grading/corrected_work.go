@@ -122,7 +122,7 @@ func (c corrector) covers(by record.Correction, e *class.Entry, was intake.Unrea
 	// An older grader didn't count this work as unread, but its result mentions the files that it left out.
 	var own marks.Grade
 	if disk.ReadJSON(filepath.Join(c.out, record.BeforeFolder, filepath.Base(by.Copy), record.GradeFile), &own) != nil {
-		return true // a regrade's new folder lacks it, but has the same submissions
+		return true // older regrades didn't copy it, but have the same submissions
 	}
 	mentions := strings.Join(slices.Concat(own.Warnings, own.Source), "\n")
 	for _, l := range own.LeftOut {

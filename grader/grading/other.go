@@ -73,11 +73,6 @@ func (gr *Grading) moveOther(change *journal.Change) error {
 	if !gr.Continues {
 		return nil
 	}
-	if uncorrected := change.Old(record.BeforeFolder); disk.Exists(uncorrected) {
-		if err := disk.CopyDir(uncorrected, filepath.Join(gr.Out, record.BeforeFolder)); err != nil {
-			return err
-		}
-	}
 	return CopyRecord(gr.course, change.Old("."), gr.Out)
 }
 

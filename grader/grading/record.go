@@ -48,12 +48,13 @@ func CopyRecord(course *runner.Course, from, to string) error {
 	if err != nil || len(corrections) == 0 {
 		return err
 	}
-	copies := filepath.Join(to, record.CorrectedFolder)
-	return errors.Join(
-		disk.RemoveAll(copies),
-		disk.CopyDir(filepath.Join(from, record.CorrectedFolder), copies),
-		record.WriteCorrections(to, corrections),
-	)
+	copyFolder := func(name string) error {
+		return errors.Join(disk.RemoveAll(filepath.Join(to, name)), disk.CopyDir(filepath.Join(from, name), filepath.Join(to, name)))
+	}
+	if disk.Exists(filepath.Join(from, record.BeforeFolder)) { // only it shows where the students' own submissions are
+		err = copyFolder(record.BeforeFolder)
+	}
+	return errors.Join(err, copyFolder(record.CorrectedFolder), record.WriteCorrections(to, corrections))
 }
 
 // storedCode returns the folder in which a report stores a student's own files.
