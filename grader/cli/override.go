@@ -30,7 +30,7 @@ type overrideCommand struct {
 	Zeros    string `placeholder:"ACTION" help:"Without TEST: replace or keep the zeros that Canvas may have entered itself."`
 	Roster   string `placeholder:"FILE" help:"${new_roster}"`
 	Student  string `arg:"" optional:"" help:"${student} Use everybody for the whole class."`
-	Test     string `arg:"" optional:"" help:"The test's name."`
+	Test     string `arg:"" optional:"" help:"The test's name, or DataRace followed by a part's name."`
 	Points   *int   `arg:"" optional:"" help:"The new points for the test. Omit this with everybody, which awards full points."`
 
 	isForAll bool       // Student selects all students with a submission
@@ -42,6 +42,10 @@ func (*overrideCommand) Help() string {
 
     grader override ada TestInitialElection4A 1 -reason 'office hours'
     grader override everybody TestInitialElection4A -reason 'test bug'
+
+A part pays for its data races only once, however many tests find them. To return 3 points of that penalty:
+
+    grader override ada DataRace4A 3 -reason 'harmless race'
 
 If a student or team is called "everybody", write ./everybody to select only them.
 
@@ -166,6 +170,9 @@ func (o *overrideCommand) change(stored *grading.Stored) (err error) {
 		}
 		concerned = []*marks.Grade{grade}
 	}
+	if stored.Lab.RacePart(o.Test) != nil {
+		return o.returnRaces(stored, grade, concerned)
+	}
 	test, err := stored.Lab.Test(o.Test)
 	if err != nil {
 		return err
@@ -178,10 +185,10 @@ func (o *overrideCommand) change(stored *grading.Stored) (err error) {
 	if err != nil {
 		return err
 	}
-	was := make([]affectedPoints, len(concerned))
-	for i, g := range concerned {
-		was[i] = affectedPointsOf(g, o.Test)
+	if err := o.checkRaceCredit(grade, all); err != nil {
+		return err
 	}
+	was := affectedPointsOfAll(concerned, o.Test)
 	briefing, err := stored.Override(all, concerned)
 	if err != nil {
 		return err
@@ -218,6 +225,9 @@ func (o *overrideCommand) printEffectOnOne(g *marks.Grade, test marks.Test, was 
 		}
 	}
 	fmt.Println(line)
+	if advice := o.howToReturnRaces(g, o.partWithRace(g)); advice != "" && !o.Undo {
+		fmt.Println(advice)
+	}
 }
 
 // replace adds a student to the upload files. Without a student, it confirms the open question about the whole class.
@@ -273,6 +283,13 @@ func affectedPointsOf(g *marks.Grade, test string) affectedPoints {
 	return r
 }
 
+func affectedPointsOfAll(grades []*marks.Grade, test string) (all []affectedPoints) {
+	for _, g := range grades {
+		all = append(all, affectedPointsOf(g, test))
+	}
+	return all
+}
+
 // notRun returns a line for each part that was not run because it needs the overridden test's part.
 func (o *overrideCommand) notRun(lab *marks.Lab, concerned []*marks.Grade) (lines []string) {
 	if len(concerned) == 0 {
@@ -293,29 +310,14 @@ func (o *overrideCommand) notRun(lab *marks.Lab, concerned []*marks.Grade) (line
 func (o *overrideCommand) decide(
 	before []record.Override, grade *marks.Grade, lab *marks.Lab, test marks.Test,
 ) ([]record.Override, error) {
-	all := slices.DeleteFunc(slices.Clone(before), func(old record.Override) bool {
-		if o.isForAll {
-			return old.Test == o.Test && old.Everybody
-		}
-		return old.Test == o.Test && old.Of(grade)
-	})
-	if o.Undo {
-		if len(all) == len(before) {
-			return nil, fmt.Errorf("there is no decision about %s for %s", o.Test, format.Plain(record.NameOf(grade)))
-		}
-		return all, nil
+	all, err := o.without(before, grade)
+	if err != nil || o.Undo {
+		return all, err
 	}
 	if err := o.check(before, lab, test.Points); err != nil {
 		return nil, err
 	}
-	made := record.Override{
-		Everybody: o.isForAll,
-		LeftOut:   o.LeaveOut,
-		Test:      o.Test,
-		Reason:    o.Reason,
-		By:        decidedBy(o.By),
-		When:      time.Now().UTC(),
-	}
+	made := o.newOverride()
 	if !o.isForAll {
 		made = made.For(grade)
 		made.Points = *o.Points
@@ -324,6 +326,32 @@ func (o *overrideCommand) decide(
 		made.Points = test.Points
 	}
 	return append(all, made), nil
+}
+
+// without returns the overrides except the earlier one for the same arguments, which must exist with -undo.
+func (o *overrideCommand) without(before []record.Override, grade *marks.Grade) ([]record.Override, error) {
+	all := slices.DeleteFunc(slices.Clone(before), func(old record.Override) bool {
+		if o.isForAll {
+			return old.Test == o.Test && old.Everybody
+		}
+		return old.Test == o.Test && old.Of(grade)
+	})
+	if o.Undo && len(all) == len(before) {
+		return nil, fmt.Errorf("there is no decision about %s for %s", o.Test, format.Plain(record.NameOf(grade)))
+	}
+	return all, nil
+}
+
+// newOverride returns the command's override, without its student and its points.
+func (o *overrideCommand) newOverride() record.Override {
+	return record.Override{
+		Everybody: o.isForAll,
+		LeftOut:   o.LeaveOut,
+		Test:      o.Test,
+		Reason:    o.Reason,
+		By:        decidedBy(o.By),
+		When:      time.Now().UTC(),
+	}
 }
 
 // check validates the arguments of a new override. most is the test's maximum.

@@ -161,8 +161,12 @@ func writeReport(ts *testscript.TestScript, _ bool, args []string) {
 	r := reportIn(ts.MkAbs(args[0]), lab)
 	var grades []*marks.Grade
 	for _, arg := range args[1:] {
+		arg, hasRace := strings.CutSuffix(arg, ":races")
 		student, failed, _ := strings.Cut(arg, ":fails=")
 		g := gradeFor(lab, student, student, strings.Split(failed, ",")...)
+		if hasRace {
+			addRace(g)
+		}
 		for _, e := range g.Failures() {
 			e.Trace = diagram
 		}
@@ -171,6 +175,18 @@ func writeReport(ts *testscript.TestScript, _ bool, args []string) {
 	}
 	ts.Check(writeClass(r, grades))
 	ts.Check(stateOf(r.Out, lab).Write())
+}
+
+// addRace makes every test of the first part find a data race.
+func addRace(g *marks.Grade) {
+	part := &g.Parts[0]
+	part.RacePercent = 20
+	for i := range part.Tests {
+		t := &part.Tests[i]
+		t.Verdict, t.RaceCost = marks.Fail, t.Points
+		t.Evidence = []marks.Evidence{{Cause: marks.CauseRace, Rule: "DataRace", Count: 1}}
+	}
+	g.AddUp()
 }
 
 // unzipped returns the contents of all files in a zip archive, or the text itself if it is not an archive.

@@ -40,12 +40,15 @@ type modelTeam struct {
 	versions  []modelVersion // the oldest first; an upload has only one
 	extension int            // in days
 	style     int
+	credited  map[string]bool // the tests for which the staff have given full points
+	returned  map[string]int  // by part: the points that they have returned for data races
 }
 
 type modelVersion struct {
 	at    time.Time
 	fails []string
 
+	races    bool // every test that passes finds a data race
 	isBlank  bool // it has only the stubs
 	wasFinal bool // a final grade was based on it
 }
@@ -76,6 +79,7 @@ func drawTerm(random *rand.Rand, isGit bool) *modelTerm {
 		for len(waiting) > 0 {
 			size := min(pick(1, 1, 2), len(waiting))
 			team := &modelTeam{name: fmt.Sprintf("team%d-%d", i, len(d.teams)), members: waiting[:size], style: random.IntN(11)}
+			team.credited, team.returned = make(map[string]bool), make(map[string]int)
 			team.extension = pick(0, 0, 0, 0, 1, 2)
 			team.versions = d.drawVersions(random, isGit)
 			if waiting = waiting[size:]; len(d.teams) < 2 || random.IntN(6) > 0 {
@@ -92,7 +96,7 @@ func drawTerm(random *rand.Rand, isGit bool) *modelTerm {
 // drawVersions returns an upload, or some commits of which the first is days early unless it is blank.
 func (d *modelDeadline) drawVersions(random *rand.Rand, isGit bool) (all []modelVersion) {
 	version := func(day int, failing float64) modelVersion {
-		v := modelVersion{at: d.at.AddDate(0, 0, day).Add(-5 * time.Hour)}
+		v := modelVersion{at: d.at.AddDate(0, 0, day).Add(-5 * time.Hour), races: random.IntN(3) == 0}
 		for _, test := range slices.Sorted(maps.Keys(d.tests)) {
 			if random.Float64() < failing {
 				v.fails = append(v.fails, test)
@@ -161,6 +165,36 @@ func (m *modelTerm) grades() (all []map[string]modelGrade) {
 	return all
 }
 
+// partOf returns the part that a test belongs to.
+func partOf(test string) string { return test[len(test)-2:] }
+
+// racePenalty returns the most that data races can cost in a part, which is a fifth of its points.
+func (d *modelDeadline) racePenalty(part string) (points int) {
+	for test, worth := range d.tests {
+		if partOf(test) == part {
+			points += worth
+		}
+	}
+	return points / 5
+}
+
+// tested returns a version's points for the tested parts.
+func (d *modelDeadline) tested(team *modelTeam, v modelVersion) (points int) {
+	raced := make(map[string]int) // by part
+	for test, worth := range d.tests {
+		if team.credited[test] || !slices.Contains(v.fails, test) {
+			points += worth
+		}
+		if v.races && !team.credited[test] && !slices.Contains(v.fails, test) {
+			raced[partOf(test)] += worth
+		}
+	}
+	for part, worth := range raced {
+		points -= max(0, min(worth, d.racePenalty(part))-team.returned[part])
+	}
+	return points
+}
+
 // period returns the same number for the late days that can't differ in their penalty.
 func (m *modelTerm) period(d *modelDeadline, days int) int {
 	if m.until > 0 && days > m.until || m.perDay == 0 {
@@ -178,12 +212,7 @@ func (m *modelTerm) best(d *modelDeadline, team *modelTeam, allowed int) (best, 
 		if i+1 < len(team.versions) && m.period(d, d.lateDays(team, team.versions[i+1])) == m.period(d, days) && !v.wasFinal {
 			continue
 		}
-		points := min(d.style, team.style)
-		for test, worth := range d.tests {
-			if !slices.Contains(v.fails, test) {
-				points += worth
-			}
-		}
+		points := min(d.style, team.style) + d.tested(team, v)
 		free := min(days, allowed)
 		switch {
 		case m.until > 0 && days > m.until, m.perDay == 0 && days > free:
@@ -219,6 +248,7 @@ func (m *modelTerm) yaml() string {
 	due := func(i int) string { return m.deadlines[i].at.Format("2006-01-02 15:04") }
 	return strings.Join([]string{
 		"zone: UTC",
+		"race_cost: 20%",
 		"late: {" + rule + "}",
 		fmt.Sprint("free_days: ", m.budget),
 		fmt.Sprint("free_days_per_deadline: ", m.deadlines[0].limit),

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"flag"
 	"fmt"
+	"maps"
 	"math/rand/v2"
 	"os"
 	"os/exec"
@@ -12,6 +13,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -21,13 +23,14 @@ import (
 	"distlabs/grader/marks"
 	"distlabs/grader/marks/settings"
 	"distlabs/grader/review"
+	"distlabs/grader/review/record"
 	"distlabs/grader/runner"
 	"distlabs/grader/runner/runnertest"
 )
 
 var wholeTerms = flag.Int("whole-terms", 6, "the number of random terms in TestWholeTermsFollowTheModel")
 
-// The staff grade a term's deadlines in any order, while extensions, marks and deadlines change. No final grade or balance
+// The staff grade a term's deadlines in any order, while extensions, marks, credit and deadlines change. No final grade or balance
 // ever differs from the model's, and once everything is up to date and answered, nothing is held.
 func TestWholeTermsFollowTheModel(t *testing.T) {
 	for seed := range *wholeTerms {
@@ -91,7 +94,7 @@ func (w *wholeTerm) submit(dir string, d *modelDeadline, team *modelTeam) {
 	for i, v := range team.versions {
 		fmt.Fprintf(&history, "commit refs/heads/main\ncommitter A <a@example.org> %d +0000\ndata 0\n", v.at.Unix())
 		for _, name := range names[1:] {
-			text := fmt.Sprintf("package %s\n\nconst %s = %q\n", names[0], name[:4], fmt.Sprint(i, v.fails))
+			text := fmt.Sprintf("package %s\n\nconst %s = %q\n", names[0], name[:4], fmt.Sprint(i, v.fails, " races ", v.races))
 			if v.isBlank {
 				text = runnertest.ReadText(w.T, w.course.Path(d.lab+"/"+name))
 			}
@@ -157,12 +160,15 @@ func (w *wholeTerm) drawEvent(random *rand.Rand) {
 	i := random.IntN(len(w.deadlines))
 	d := w.deadlines[i]
 	team := d.teams[random.IntN(len(d.teams))]
-	switch random.IntN(6) {
+	switch random.IntN(8) {
 	case 0:
 		w.grade(i)
 		return
 	case 1:
 		w.answer(i)
+		return
+	case 6, 7:
+		w.credit(i, team, random)
 		return
 	case 2, 3:
 		team.extension++
@@ -178,6 +184,32 @@ func (w *wholeTerm) drawEvent(random *rand.Rand) {
 	if next := random.IntN(2 * len(w.deadlines)); next < len(w.deadlines) {
 		w.grade(next)
 	}
+}
+
+// credit gives a team full points for a test, or returns more of what data races cost it. That never lowers its points.
+func (w *wholeTerm) credit(i int, team *modelTeam, random *rand.Rand) {
+	d := w.deadlines[i]
+	stored, err := Open(w.course, w.path("out", i))
+	require.NoError(w, err)
+	g, err := stored.Find(team.members[0])
+	require.NoError(w, err)
+	test := slices.Sorted(maps.Keys(d.tests))[random.IntN(len(d.tests))]
+	made := record.Override{Test: test, Points: 1, Max: 1, Reason: "credit", When: time.Now()}
+	if part := partOf(test); slices.ContainsFunc(team.versions, func(v modelVersion) bool { return v.races }) && random.IntN(3) > 0 {
+		made.Test, made.Max = marks.RacesIn(part), d.racePenalty(part)
+		made.Points = min(made.Max, team.returned[part]+1+random.IntN(made.Max))
+		team.returned[part] = made.Points
+	} else {
+		team.credited[test] = true
+	}
+	w.Logf("credit at deadline %d for %s: %s %d", i, team.name, made.Test, made.Points)
+	all, err := record.ReadOverrides(stored.Out)
+	require.NoError(w, err)
+	before := g.Points
+	_, err = stored.Override(append(all, made.For(g)), []*marks.Grade{g})
+	require.NoError(w, err)
+	require.GreaterOrEqual(w, g.Points, before)
+	w.refreshAndCheck(i)
 }
 
 // grade takes the steps of the grade command.
@@ -197,11 +229,13 @@ func (w *wholeTerm) grade(i int) {
 	pages, err := gr.newReport()
 	require.NoError(w, err)
 	require.NoError(w, errors.Join(disk.MkdirAll(o.Out), gr.createDraft()))
+	overrides, err := gr.overrides()
+	require.NoError(w, err)
 	var grades []*marks.Grade
 	for _, src := range gr.Class.Sources() {
-		g := chooser{class: gr.Class}.Choose(src, func(version intake.Source) *marks.Grade { return w.score(lab, version) })
+		g := chooser{class: gr.Class, overrides: overrides}.Choose(src, func(version intake.Source) *marks.Grade { return w.score(lab, version) })
 		gr.Class.Entry(g.ID).Describe(g)
-		require.NoError(w, pages.StudentIn(gr.draft(), g, nil))
+		require.NoError(w, pages.StudentIn(gr.draft(), g, overrides))
 		grades = append(grades, g)
 	}
 	_, err = gr.publish(pages, grades)
@@ -220,6 +254,8 @@ func (w *wholeTerm) score(lab *marks.Lab, src intake.Source) *marks.Grade {
 		results[test.Name] = []marks.Outcome{{Verdict: marks.Pass}}
 		if isBlank || strings.Contains(code, test.Name) {
 			results[test.Name][0].Verdict = marks.Fail
+		} else if strings.Contains(code, "races true") {
+			results[test.Name][0].Fail(marks.Failure{Cause: marks.CauseRace, Rule: "DataRace"})
 		}
 	}
 	g := marks.Score(lab, sub.Submitted(), marks.Plan{Runs: 1}, nil, results, nil)
@@ -232,7 +268,7 @@ func (w *wholeTerm) score(lab *marks.Lab, src intake.Source) *marks.Grade {
 }
 
 // answer confirms the points wherever the model agrees with the report: work after the closing time, a lower grade, and a
-// mark for other files or for stubs. It never accepts an unknown number of free days.
+// mark or credit for other files or for stubs. It never accepts an unknown number of free days.
 func (w *wholeTerm) answer(i int) {
 	for range 3 * len(w.students) {
 		stored, err := Open(w.course, w.path("out", i))
@@ -242,7 +278,7 @@ func (w *wholeTerm) answer(i int) {
 		students := review.Assess(facts).Students
 		j := slices.IndexFunc(students, func(s *review.Student) bool {
 			cause, _ := s.Hold()
-			return slices.Contains([]review.Cause{"after-closing", "fallen", "doubt/old-mark", "mark-for-stubs", "missed-by-class"}, cause)
+			return slices.Contains([]review.Cause{"after-closing", "fallen", "doubt/old-mark", "mark-for-stubs", "doubt/old-override", "missed-by-class"}, cause)
 		})
 		if j < 0 {
 			return

@@ -52,7 +52,8 @@ func (g *Grade) Adjustments() []Adjustment {
 
 // AsRun returns the part's score without any override.
 func (ps PartScore) AsRun() PartScore {
-	if slices.ContainsFunc(ps.Tests, func(t TestScore) bool { return t.Overridden != nil }) {
+	if ps.RaceCredit != nil || slices.ContainsFunc(ps.Tests, func(t TestScore) bool { return t.Overridden != nil }) {
+		ps.RaceCredit = nil
 		ps.Tests = slices.Clone(ps.Tests)
 		for i, t := range ps.Tests {
 			ps.Tests[i] = t.AsRun()

@@ -80,6 +80,9 @@ var adjustmentRows = map[marks.AdjustmentKind]func(*marks.Grade, marks.Adjustmen
 					row.Notes = append(row.Notes, sumNote{Text: staffDecision(part, t), Test: t.Test, By: o.By, When: o.When})
 				}
 			}
+			if c := part.RaceCredit; part.RaceReturned > 0 {
+				row.Notes = append(row.Notes, sumNote{Text: part.RaceDecision(), By: c.By, When: c.When})
+			}
 		}
 		return row
 	},

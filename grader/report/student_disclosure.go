@@ -77,6 +77,9 @@ func (d *Disclosure) ForStudent(g *marks.Grade) (*marks.Grade, error) {
 		shown.Broken = "the staff will review your submission"
 	}
 	for i := range shown.Parts {
+		if c := shown.Parts[i].RaceCredit; c != nil {
+			c.By = ""
+		}
 		for j := range shown.Parts[i].Tests {
 			d.redact(&shown.Parts[i].Tests[j])
 		}

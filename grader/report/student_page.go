@@ -38,6 +38,16 @@ type gradePage struct {
 // Calculation explains the points of the scaled parts.
 func (p *gradePage) Calculation() []string { return calculationOf(p.Grade) }
 
+// RaceCommands returns a command for each part that returns what its data races cost. It is nil on a student's page.
+func (p *gradePage) RaceCommands() (all []string) {
+	for _, part := range p.Grade.Parts {
+		if p.Staff && !p.IsBefore && part.RaceCost > 0 {
+			all = append(all, review.Commands{Out: p.Report.Out}.ReturnRaces(p.Grade, part))
+		}
+	}
+	return all
+}
+
 // A diagram shows a failed run.
 type diagram struct {
 	Test  string

@@ -139,7 +139,7 @@ func (v view) usedIn(r *dayReport, s *record.Student, available marks.Span, limi
 	case d == nil, r.hasOtherTiming, r.hasOtherPoints && r.record.Submissions[s.Submission].ByDeadline, v.hasNewRow(r, s):
 		return unknown("the report %s is out of date")
 	case d.IsByHand && d.IsHeld:
-		return unknown(`a grade for the report %s was entered by hand, and its extensions file doesn't settle when that work was "handed in"`)
+		return unknown(`a grade for the report %s was entered by hand, and that work needs a "handed in" time in the extensions file`)
 	case d.IsHeld, s.Submission != "" && d.FitTo(available) != record.Fitting:
 		return unknown("a grade in the report %s is held")
 	case d.IsEarly:

@@ -18,14 +18,14 @@ const (
 	NamedEverybody = "./everybody"
 )
 
-// An Override is a person's decision about the points of a test, for one student or for everybody. It is stored in the
-// folder of the report, and later gradings into the same folder apply it too.
+// An Override is a person's decision about the points of a test or about a part's data races, for one student or for
+// everybody. It is stored in the folder of the report, and later gradings into the same folder apply it too.
 type Override struct {
 	Student   string    `json:"student,omitempty"`
 	ID        string    `json:"id,omitempty"` // distinguishes students with the same name
 	Everybody bool      `json:"everybody,omitempty"`
 	LeftOut   bool      `json:"left_out,omitempty"` // the test counts for nobody, and is not in the maximum
-	Test      string    `json:"test"`
+	Test      string    `json:"test"`               // or [marks.RacesIn] a part; Points is then what it returns, and Max the largest penalty
 	Points    int       `json:"points"`
 	Reason    string    `json:"reason"`
 	By        string    `json:"by"`
@@ -79,7 +79,8 @@ func (o Override) For(g *marks.Grade) Override {
 // returns "" if an earlier version wrote the result, or if it has no files.
 func StateOfPart(g *marks.Grade, test string) string {
 	for _, part := range g.Parts {
-		if part.Files == "" || !slices.ContainsFunc(part.Tests, func(t marks.TestScore) bool { return t.Test == test }) {
+		hasTest := slices.ContainsFunc(part.Tests, func(t marks.TestScore) bool { return t.Test == test })
+		if part.Files == "" || !hasTest && marks.RacesIn(part.Name) != test {
 			continue
 		}
 		state := []byte(part.Files)
@@ -205,8 +206,29 @@ func applyToTests(g *marks.Grade, all []Override) {
 				ts.Overridden.KeepsMax = g.Parts[i].Worth > 0
 			}
 		}
+		applyToRaces(&g.Parts[i], all)
 	}
 	g.AddUp()
+}
+
+// applyToRaces replaces the decision about a part's data races. If there are several, the most generous one counts.
+func applyToRaces(part *marks.PartScore, all []Override) {
+	part.RaceCredit = nil
+	for _, o := range all {
+		if o.Test != marks.RacesIn(part.Name) {
+			continue
+		}
+		part.AddUp() // leaving out a test changes the largest penalty
+		points := o.pointsOutOf(part.MaxRaceCost())
+		if part.FullRaceCost() > 0 && (part.RaceCredit == nil || points > part.RaceCredit.Points) {
+			part.RaceCredit = &marks.RaceCredit{
+				Points: points,
+				Reason: o.Reason,
+				By:     o.By,
+				When:   o.When,
+			}
+		}
+	}
 }
 
 // ApplyToAbsent applies the overrides about a student without a submission. Overrides for everybody give no points to
