@@ -2,9 +2,9 @@ package txntest
 
 import (
 	"fmt"
-	"math"
-	"strconv"
 	"strings"
+
+	"distlabs/labrpc/blackbox"
 )
 
 // ourCosts holds the rows of the course's three designs, as [Costs.cells] gives them. A test of the course checks that
@@ -17,7 +17,7 @@ var ourCosts = [][]string{
 
 // table compares the costs with those of the course's designs, in six lines that fit 80 columns.
 func (c Costs) table() []string {
-	heading := []string{"design"}
+	var heading []string
 	for _, cost := range c.Transactions {
 		verb := "read"
 		if strings.Contains(cost.Keys, "*") {
@@ -25,29 +25,18 @@ func (c Costs) table() []string {
 		}
 		heading = append(heading, fmt.Sprint(verb, " ", cost.Shards))
 	}
-	rows := [][]string{append(heading, "commits/s"), append([]string{"yours"}, c.cells()...)}
-	lines := []string{"Round trips/requests/saves on 1, 2 or 4 shards, and commits/s under conflicts:"}
-	for _, row := range append(rows, ourCosts...) {
-		line := fmt.Sprintf("  %-15s", row[0])
-		for _, cell := range row[1:] {
-			line += fmt.Sprintf(" %10s", cell)
-		}
-		lines = append(lines, line)
+	table := blackbox.CostTable{
+		Caption: "Round trips/requests/saves on 1, 2 or 4 shards, and commits/s under conflicts:",
+		Columns: append(heading, "commits/s"),
+		Ours:    ourCosts,
 	}
-	return lines
+	return table.Lines(c.cells())
 }
 
 func (c Costs) cells() (cells []string) {
 	for _, cost := range c.Transactions {
-		cells = append(cells, rounded(cost.RoundTrips)+"/"+rounded(cost.Requests)+"/"+rounded(cost.Saves))
+		cells = append(cells, fmt.Sprintf("%s/%s/%s",
+			blackbox.Rounded(cost.RoundTrips), blackbox.Rounded(cost.Requests), blackbox.Rounded(cost.Saves)))
 	}
 	return append(cells, fmt.Sprintf("%.0f", c.CommitsPerSecond))
-}
-
-// rounded returns a mean with one decimal if it is below 10, and without any otherwise.
-func rounded(mean float64) string {
-	if mean >= 10 {
-		mean = math.Round(mean)
-	}
-	return strconv.FormatFloat(math.Round(mean*10)/10, 'f', -1, 64)
 }

@@ -3,11 +3,9 @@ package txntest
 import (
 	"math/rand/v2"
 	"slices"
-	"time"
 
 	"distlabs/labrpc"
 	"distlabs/labrpc/explore"
-	"distlabs/labrpc/trace"
 )
 
 // The actions of a schedule, besides crashes and restarts.
@@ -20,7 +18,7 @@ const (
 // follow lets a schedule take the place of a test's script. The network may do anything, and any node but the auditor
 // may crash or be cut off. After the schedule, all messages between connected nodes arrive, so calls must return.
 func (c *Cluster) follow(s *explore.Scheduler) {
-	net, auditor := c.Net(), c.auditor()
+	auditor := c.auditor()
 	for _, id := range append(c.Clients(), auditor) {
 		rate := 180 / max(1, len(c.Clients()))
 		if id == auditor {
@@ -32,9 +30,6 @@ func (c *Cluster) follow(s *explore.Scheduler) {
 			Do:  func(text string) { c.begin(id, text) }})
 	}
 	for id := range auditor {
-		s.Offer(explore.Option{Name: string(trace.Crash), Node: id, Rate: 3, Do: func(string) { net.Crash(id) }})
-		s.Offer(explore.Option{Name: string(trace.Restart), Node: id, Rate: 100, Down: true,
-			Do: func(string) { net.Restart(id) }})
 		s.Offer(explore.Option{Name: cutAction, Node: id, Rate: 1,
 			If: func() bool { return !c.isCut(id) },
 			Do: func(string) { c.CutOff(id) }})
@@ -42,10 +37,7 @@ func (c *Cluster) follow(s *explore.Scheduler) {
 			If: func() bool { return c.isCut(id) },
 			Do: func(string) { c.Reconnect(id) }})
 	}
-	s.OfferAllCrashPoints()
-	s.Least = ms // otherwise all calls of a short run would seem to happen at once
-	s.Longest = 20 * time.Second
-	s.Play(net)
+	c.Play(s, int(auditor))
 
 	c.awaitUnaffected()
 	c.Settle()
