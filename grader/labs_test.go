@@ -137,7 +137,7 @@ func TestReferenceAndStubs(t *testing.T) {
 // points in its field Worth.
 func TestPointsOfThePartsStay(t *testing.T) {
 	released := map[string]int{
-		"1A": 30, "1B": 20, "1C": 20, "1D": 30,
+		"1A": 30, "1B": 20, "1C": 20, "1D": 30, "1R": 25,
 		"2A": 25, "2B": 30, "2C": 20, "2D": 25,
 		"3A": 25, "3B": 23, "3C": 22, "3D": 26, "3E": 9, "3K": 13,
 		"4A": 25, "4B": 38, "4C": 21, "4D": 19, "4E": 25, "4P": 16,

@@ -169,6 +169,7 @@ var topics = map[string][]string{
 	"1B":        {"averager"},
 	"1C":        {"Lamport clock", "Lamport time"},
 	"1D":        {"vector clock"},
+	"1R":        {"replicatest", "NewReplica"},
 	"2B":        {"bully", "Bully", "TAKE-OVER", "VICTORY"},
 	"2C":        {"ring election"},
 	"3A":        {"Napster", "Gnutella", "KaZaA", "searchtest"},

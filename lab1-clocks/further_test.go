@@ -12,7 +12,9 @@ import (
 
 	"distlabs/lab1-clocks/clocksapi"
 	"distlabs/lab1-clocks/clockstest"
+	"distlabs/lab1-clocks/replicatest"
 	"distlabs/labrpc"
+	"distlabs/labrpc/simtest"
 )
 
 // furtherSite has one client, whose clock is 100 ms behind and has this drift.
@@ -112,5 +114,37 @@ func TestFurtherGoroutines1C(t *testing.T) {
 func TestFurtherGoroutines1D(t *testing.T) {
 	runVector(t, clockstest.Processes{Count: 3}, func(c *clockstest.Cast[clocksapi.Vector]) {
 		c.ExpectEveryEvent(func(v clocksapi.Vector) uint64 { return v[0] })
+	})
+}
+
+// Clients keep changing servers, while links come and go.
+func TestFurtherChangingLinks1R(t *testing.T) {
+	runReplicas(t, replicatest.Uneven, func(c *replicatest.Cluster) {
+		c.Weather(replicatest.Storm{Calls: 300, Cuts: true})
+	})
+}
+
+// The network loses, duplicates and delays messages.
+func TestFurtherBadNetwork1R(t *testing.T) {
+	runReplicas(t, replicatest.Bad, func(c *replicatest.Cluster) {
+		c.Weather(replicatest.Storm{Calls: 200})
+		c.Calm()
+	})
+}
+
+// Servers crash and links come and go, while the network loses, duplicates and delays messages. The servers that are
+// still connected must then agree, and finally all of them.
+func TestFurtherEverything1R(t *testing.T) {
+	runReplicas(t, replicatest.Bad, func(c *replicatest.Cluster) {
+		c.Weather(replicatest.Storm{Calls: 400, Cuts: true, Restarts: true})
+		c.Calm()
+		c.Converge()
+	})
+}
+
+// In random schedules, messages are reordered or lost, links are cut, and servers crash at any point.
+func TestFurtherRandomSchedules1R(t *testing.T) {
+	simtest.Explore(t, 6_000, func(t *testing.T) {
+		runReplicas(t, replicatest.Uneven, func(c *replicatest.Cluster) { c.Write(0, 0, "x") })
 	})
 }

@@ -6,6 +6,7 @@ import (
 
 	"distlabs/lab1-clocks/clocksapi"
 	"distlabs/lab1-clocks/clockstest"
+	"distlabs/lab1-clocks/replicatest"
 	"distlabs/labrpc"
 )
 
@@ -55,5 +56,17 @@ func TestOwnChain1D(t *testing.T) {
 		c.Receive(1, c.Send(0))
 		c.Receive(2, c.Send(1))
 		c.Random(20)
+	})
+}
+
+// Client 1 writes x at server 0. During a partition, it replaces the value, and client 2 deletes it at server 3.
+func TestOwnReplaceAndDelete1R(t *testing.T) {
+	runReplicas(t, replicatest.Uneven, func(c *replicatest.Cluster) {
+		c.Write(1, 0, "x")
+		c.Converge()
+		c.Partition(replicatest.Group{0, 1}, replicatest.Group{2, 3, 4})
+		c.Write(1, 0, "x")
+		c.Erase(2, 3, "x")
+		c.Converge()
 	})
 }

@@ -25,3 +25,10 @@ func TestAReportLacksTheBonusPartsThatWereAddedLater(t *testing.T) {
 	o.UseSettings(course)
 	require.Equal(t, parts, graded(o), "a new grading")
 }
+
+func TestNoOldReportOfLab1HasPart1R(t *testing.T) {
+	for _, o := range []Options{{Lab: "lab1-clocks"}, {Lab: "lab1-clocks", LabParts: []string{"1A", "1B", "1C", "1D"}}} {
+		require.True(t, o.Predates(marks.Part{Name: "1R", Bonus: true}))
+		require.False(t, o.Predates(marks.Part{Name: "1D", Bonus: true}), "an instructor may have made it a bonus part")
+	}
+}

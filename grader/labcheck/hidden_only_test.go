@@ -70,16 +70,25 @@ func mutantsForStudents(t *testing.T, course *runner.Course, lab *marks.Lab) (mu
 	paths, err := recipe.MutantFiles(lab).Find(course)
 	require.NoError(t, err)
 	mutants, ungraded = gradedMutants(t, lab, paths), ungradedMutants(t, lab)
-	programs := make(map[string]map[string][]byte)
+	recipes := slices.Clone(ungraded)
 	for _, m := range mutants {
-		programs[m.Name], err = m.Apply(reference)
-		require.NoError(t, err)
+		recipes = append(recipes, m.Recipe)
 	}
-	for _, r := range ungraded {
-		programs[r.Name], err = r.Apply(reference)
+	builders := make(map[string]func(*testing.T, string, bool) testrun.Binary) // by recipe
+	for _, related := range recipe.ByBase(recipes) {
+		programs := make(map[string]map[string][]byte)
+		for _, r := range related {
+			programs[r.Name], err = r.Apply(reference)
+			require.NoError(t, err)
+		}
+		base, err := related[0].ApplyBase(reference)
 		require.NoError(t, err)
+		build := buildForStudents(t, course, lab, base, programs)
+		for name := range programs {
+			builders[name] = build
+		}
 	}
-	return mutants, ungraded, buildForStudents(t, course, lab, reference, programs)
+	return mutants, ungraded, func(t *testing.T, name string, race bool) testrun.Binary { return builders[name](t, name, race) }
 }
 
 func isHiddenOnly(m recipe.Mutant) bool { return m.Head["hidden-only"] != "" }

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"os"
 	"slices"
 	"strings"
@@ -42,14 +43,30 @@ func (k *Check) mutants(ctx context.Context, mutants []recipe.Mutant) error {
 		return err
 	}
 	files := make(map[string]map[string][]byte)
+	shared := make(map[string]*runner.Suite) // by mutant
+	var recipes []*recipe.Recipe
 	for _, m := range mutants {
-		if files[m.Name], err = m.Apply(reference); err != nil {
+		recipes = append(recipes, m.Recipe)
+	}
+	for _, related := range recipe.ByBase(recipes) {
+		programs := make(map[string]map[string][]byte)
+		for _, m := range related {
+			if programs[m.Name], err = m.Apply(reference); err != nil {
+				return err
+			}
+		}
+		maps.Copy(files, programs)
+		base, err := related[0].ApplyBase(reference)
+		if err != nil {
 			return err
 		}
-	}
-	shared, names, err := k.buildShared(ctx, reference, files)
-	if err != nil {
-		return err
+		suite, names, err := k.buildShared(ctx, "mutants"+related[0].Head["base"], base, programs)
+		if err != nil {
+			return err
+		}
+		for _, name := range names {
+			shared[name] = suite
+		}
 	}
 	hunts := make([]*Hunt, len(mutants))
 	var group errgroup.Group
@@ -57,10 +74,10 @@ func (k *Check) mutants(ctx context.Context, mutants []recipe.Mutant) error {
 	for i, m := range mutants {
 		group.Go(func() (err error) {
 			name := "mutant-" + m.Name
-			if slices.Contains(names, m.Name) {
+			if shared[m.Name] != nil {
 				dir := k.scratch(name, k.Lab.Hidden())
 				defer os.RemoveAll(dir)
-				hunts[i], err = k.hunt(ctx, m, shared.Solution(m.Name, dir))
+				hunts[i], err = k.hunt(ctx, m, shared[m.Name].Solution(m.Name, dir))
 				return err
 			}
 			suite, remove, err := k.build(ctx, name, files[m.Name], k.Lab.Hidden(), k.Plan)
@@ -78,12 +95,12 @@ func (k *Check) mutants(ctx context.Context, mutants []recipe.Mutant) error {
 }
 
 // buildShared builds one binary for all mutants that can share it, and returns their names.
-func (k *Check) buildShared(ctx context.Context, reference map[string][]byte,
+func (k *Check) buildShared(ctx context.Context, folder string, reference map[string][]byte,
 	mutants map[string]map[string][]byte) (*runner.Suite, []string, error) {
 	if len(mutants) < 2 {
 		return nil, nil, nil
 	}
-	dir := k.scratch("mutants", k.Lab.Hidden())
+	dir := k.scratch(folder, k.Lab.Hidden())
 	suite, names, err := k.Course.BuildShared(k.Lab, reference, mutants, k.Lab.Hidden(), dir)
 	if err == nil {
 		err = k.compile(ctx, "the suite with all mutants", suite, k.Plan)

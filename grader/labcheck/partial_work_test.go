@@ -39,7 +39,7 @@ func TestCostlyPartialWork(t *testing.T) {
 			check.slots = runner.NewSlots(check.Jobs)
 			reader := newStageReader(t, course, lab)
 			work := readPartialWork(t, reader)
-			suite, shared, err := check.buildShared(t.Context(), reader.reference, work.programs)
+			suite, shared, err := check.buildShared(t.Context(), "steps", reader.reference, work.programs)
 			require.NoError(t, err)
 			require.Len(t, shared, len(work.programs), "the recipes must compile, and may only edit function bodies")
 			writeOnlyDiagrams(t, suite)

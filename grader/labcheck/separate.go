@@ -44,11 +44,11 @@ func separationOf(c *runner.Course, lab *marks.Lab) (separation, error) {
 
 func (s separation) isSeparate(part string) bool { return s.prefix[part] != "" }
 
-// partsToTest returns the parts that an edited copy of the reference must be tested on, which are all except the
-// separate parts whose files are unchanged. It returns nil if that leaves out no part.
+// partsToTest returns the parts that an edited copy of the reference must be tested on: the separate parts whose files
+// have changed, and all other parts if any other file has. It returns nil if that leaves out no part.
 func (s separation) partsToTest(reference, edited map[string][]byte) []string {
 	parts := slices.DeleteFunc(slices.Clone(s.parts), func(part string) bool {
-		return s.isSeparate(part) && maps.EqualFunc(s.filesOf(part, reference), s.filesOf(part, edited), bytes.Equal)
+		return maps.EqualFunc(s.filesOf(part, reference), s.filesOf(part, edited), bytes.Equal)
 	})
 	if len(parts) == len(s.parts) {
 		return nil
@@ -56,9 +56,19 @@ func (s separation) partsToTest(reference, edited map[string][]byte) []string {
 	return parts
 }
 
-// filesOf returns a separate part's files in a solution.
+// filesOf returns the files of a solution that a part may use.
 func (s separation) filesOf(part string, solution map[string][]byte) map[string][]byte {
 	files := maps.Clone(solution)
-	maps.DeleteFunc(files, func(name string, _ []byte) bool { return !strings.HasPrefix(name, s.prefix[part]) })
+	maps.DeleteFunc(files, func(name string, _ []byte) bool { return s.prefixOf(name) != s.prefix[part] })
 	return files
+}
+
+// prefixOf returns the prefix of the separate part to which a file belongs, or "".
+func (s separation) prefixOf(file string) string {
+	for _, prefix := range s.prefix {
+		if strings.HasPrefix(file, prefix) {
+			return prefix
+		}
+	}
+	return ""
 }

@@ -30,8 +30,8 @@ func TestOnlyVariantsOfASeparatePartRunItsTests(t *testing.T) {
 	for file, want := range map[string][]string{
 		"server.go":         service,
 		"lab4-raft/raft.go": service,
-		"txn_node.go":       nil,
-		"txn_new.go":        nil,
+		"txn_node.go":       {"5T"},
+		"txn_new.go":        {"5T"},
 	} {
 		edited := maps.Clone(variety.reference)
 		edited[file] = []byte("changed")

@@ -76,7 +76,7 @@ func readVariants(c *runner.Course, lab *marks.Lab) (*Variety, error) {
 		return nil, err
 	}
 	for _, path := range paths {
-		r, err := recipe.Read(path, "choice", "not-with", "parts", "on")
+		r, err := recipe.ReadOnVariant(path, "choice", "not-with", "parts", "on")
 		if err != nil {
 			return nil, err
 		}

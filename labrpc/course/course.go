@@ -39,6 +39,14 @@ type Stubs struct {
 	Calls string
 
 	Standalone bool // the part uses nothing from the labs in [Lab.On]
+
+	// Designed is true if students design the part's messages and types, so that its handlers may wait for calls. A file
+	// belongs to such a part if it declares one of Names or imports the package API of the lab's folder.
+	Designed bool
+	API      string // "" if the part has no such package
+
+	// AddedLater is true if the lab was released without this part. Reports that don't list their lab's parts lack it.
+	AddedLater bool
 }
 
 // special holds a row for each lab that sets any field besides Dir. The instructors' table of labs, which students do
@@ -46,12 +54,14 @@ type Stubs struct {
 var special = []Lab{{
 	Dir:      "lab1-clocks",
 	OwnClock: true,
-	Searched: []string{"1C"}, // only the rules of Lamport clocks do not depend on time
+	Searched: []string{"1C", "1R"}, // the rules of 1A and 1B depend on time
+	Live:     []string{"1R"},
 	Stubs: []Stubs{
 		{Part: "1A", Names: []string{"TimeServer", "Client"}},
 		{Part: "1B", Names: []string{"Machine", "Averager"}},
 		{Part: "1C", Names: []string{"LamportClock"}},
 		{Part: "1D", Names: []string{"VectorClock"}},
+		{Part: "1R", Names: []string{"Replica"}, Standalone: true, Designed: true, AddedLater: true},
 	},
 }, {
 	Dir: "lab2-election",
@@ -93,7 +103,8 @@ var special = []Lab{{
 		{Part: "5C", Calls: "FastReads ReadIndex"},
 		{Part: "5D", Names: []string{"KV.ChangeServers", "Clerk.ChangeServers"}},
 		{Part: "5E", Names: []string{"ShardClerk"}, Calls: "Sharded ShardOf"},
-		{Part: "5T", Names: []string{"TxnServer", "TxnClerk"}, Standalone: true},
+		{Part: "5T", Names: []string{"TxnServer", "TxnClerk"}, Standalone: true,
+			Designed: true, API: "txnapi", AddedLater: true},
 	},
 }}
 
@@ -110,6 +121,11 @@ func Find(dir string) Lab {
 // IsStandalone reports whether a test belongs to a part that doesn't use the labs that l builds on.
 func (l Lab) IsStandalone(test string) bool {
 	return slices.ContainsFunc(l.Stubs, func(s Stubs) bool { return s.Standalone && s.Part == PartOf(l.Dir, test) })
+}
+
+// WasAddedLater returns [Stubs.AddedLater] of a part.
+func (l Lab) WasAddedLater(part string) bool {
+	return slices.ContainsFunc(l.Stubs, func(s Stubs) bool { return s.AddedLater && s.Part == part })
 }
 
 // Folders returns the folders with the student's files that a program of the lab consists of: its own folder, and the

@@ -2,16 +2,19 @@ package lint
 
 import (
 	"go/ast"
+	"path"
 	"slices"
+	"strconv"
 	"strings"
 
+	"distlabs/labrpc/course"
 	"distlabs/labrpc/source"
 )
 
 // checkHandlers warns of methods that other nodes call and that wait for calls themselves.
 func (k *checker) checkHandlers() {
 	for _, fn := range k.Functions() {
-		if !k.IsHandler(fn) || k.isForTransactions(fn) {
+		if !k.IsHandler(fn) || k.isInDesignedPart(fn) {
 			continue
 		}
 		if call := k.callWithin(fn); call != nil {
@@ -22,15 +25,34 @@ func (k *checker) checkHandlers() {
 	}
 }
 
-// isForTransactions reports whether a handler belongs to part 5T, in which a coordinator may wait for the other shards.
-// Students choose their own types there, so any handler counts if its file uses the part's API.
-func (k *checker) isForTransactions(fn *ast.FuncDecl) bool {
+// isInDesignedPart reports whether a handler belongs to a part whose protocol students design. They choose their own types
+// there, so any handler counts if its file belongs to the part.
+func (k *checker) isInDesignedPart(fn *ast.FuncDecl) bool {
 	receiver, _, _ := strings.Cut(source.FuncName(fn), ".")
-	isAPI := func(spec *ast.ImportSpec) bool { return spec.Path.Value == `"distlabs/lab5-kvraft/txnapi"` }
-	usesAPI := slices.ContainsFunc(k.Syntax, func(f *ast.File) bool {
-		return slices.Contains(f.Decls, ast.Decl(fn)) && slices.ContainsFunc(f.Imports, isAPI)
+	file := k.Syntax[slices.IndexFunc(k.Syntax, func(f *ast.File) bool { return slices.Contains(f.Decls, ast.Decl(fn)) })]
+	return slices.ContainsFunc(k.lab.Stubs, func(part course.Stubs) bool {
+		return part.Designed && (slices.Contains(part.Names, receiver) || k.belongsTo(file, part))
 	})
-	return usesAPI || receiver == "TxnServer" || receiver == "TxnClerk"
+}
+
+// belongsTo reports whether a file imports a part's API or declares one of its types.
+func (k *checker) belongsTo(file *ast.File, part course.Stubs) (belongs bool) {
+	api := strconv.Quote(path.Join("distlabs", k.lab.Dir, part.API))
+	for _, decl := range file.Decls {
+		general, ok := decl.(*ast.GenDecl)
+		if !ok {
+			continue
+		}
+		for _, spec := range general.Specs {
+			switch spec := spec.(type) {
+			case *ast.ImportSpec:
+				belongs = belongs || spec.Path.Value == api
+			case *ast.TypeSpec:
+				belongs = belongs || slices.Contains(part.Names, spec.Name.Name)
+			}
+		}
+	}
+	return belongs
 }
 
 // callWithin returns a remote call that a function makes in its own goroutine, possibly in

@@ -7,6 +7,7 @@ import (
 	"distlabs/grader/skip"
 	"distlabs/lab1-clocks/clocksapi"
 	"distlabs/lab1-clocks/clockstest"
+	"distlabs/lab1-clocks/replicatest"
 	"distlabs/labrpc"
 )
 
@@ -24,4 +25,6 @@ var (
 	runGroup   func(*testing.T, clockstest.Averaging, func(*clockstest.Group))
 	runLamport func(*testing.T, clockstest.Processes, func(*clockstest.Cast[clocksapi.Stamp]))
 	runVector  func(*testing.T, clockstest.Processes, func(*clockstest.Cast[clocksapi.Vector]))
+
+	runReplicas func(*testing.T, labrpc.Link, func(*replicatest.Cluster))
 )

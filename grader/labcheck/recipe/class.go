@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"io"
 	"maps"
+	"path"
 	"path/filepath"
 	"strings"
 
@@ -17,7 +18,7 @@ import (
 // number of submissions. The recipes may use these keys:
 //
 //	base: reference, stub or none
-//	without: files and folders of the base that are not submitted
+//	without: files and folders of the base that are not submitted; a * stands for any text in a name
 //	mutant: a mutant of the lab, which is applied first
 //	pack: folder or zip
 func WriteClass(c *runner.Course, lab *marks.Lab, dir string, most int) (int, error) {
@@ -109,7 +110,8 @@ func (r *Recipe) submission(c *runner.Course, lab *marks.Lab) (files map[string]
 	}
 	for without := range strings.FieldsSeq(r.Head["without"]) {
 		maps.DeleteFunc(files, func(name string, _ []byte) bool {
-			return name == without || strings.HasPrefix(name, without+"/")
+			matches, _ := path.Match(without, name) // an invalid pattern matches nothing
+			return matches || strings.HasPrefix(name, without+"/")
 		})
 	}
 	return r.Apply(files)

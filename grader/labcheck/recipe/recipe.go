@@ -44,6 +44,7 @@ type Recipe struct {
 	Name  string            // the name of its file without the extension
 	Title string            // the text at the beginning
 	Head  map[string]string // the lines "key: value" after the title; a repeated key has one line for each value
+	Base  *Recipe           // the variant that is applied first, or nil
 	Edits []Edit
 	Files map[string][]byte // whole files, which are added after the edits
 }
@@ -107,9 +108,27 @@ func Read(path string, known ...string) (*Recipe, error) {
 	return r, nil
 }
 
+// ReadOnVariant is like [Read] for a mutant or a variant, which may edit another variant of its lab instead of the
+// reference. It names that variant in a line "base: NAME".
+func ReadOnVariant(path string, known ...string) (*Recipe, error) {
+	r, err := Read(path, append(known, "base")...)
+	if err != nil || r.Head["base"] == "" {
+		return r, err
+	}
+	r.Base, err = Read(filepath.Join(filepath.Dir(path), "..", "variants", r.Head["base"]+".variant"), "choice", "not-with")
+	if err != nil {
+		return nil, fmt.Errorf("%s: base: %w", r.Name, err)
+	}
+	return r, nil
+}
+
 // Apply returns a copy of base with the recipe's changes. If an old text does not occur exactly
 // once, the recipe is stale, and Apply returns an error.
 func (r *Recipe) Apply(base map[string][]byte) (map[string][]byte, error) {
+	base, err := r.ApplyBase(base)
+	if err != nil {
+		return nil, err
+	}
 	files := maps.Clone(base)
 	for _, e := range r.Edits {
 		if files[e.File] == nil {
@@ -123,6 +142,26 @@ func (r *Recipe) Apply(base map[string][]byte) (map[string][]byte, error) {
 	}
 	maps.Copy(files, r.Files)
 	return files, nil
+}
+
+// ApplyBase returns the program that the recipe's own changes start from.
+func (r *Recipe) ApplyBase(reference map[string][]byte) (map[string][]byte, error) {
+	if r.Base == nil {
+		return reference, nil
+	}
+	return r.Base.Apply(reference)
+}
+
+// ByBase groups recipes by the program that they edit, because only the edits of one program can share a binary.
+func ByBase(recipes []*Recipe) (groups [][]*Recipe) {
+	byName := make(map[string][]*Recipe)
+	for _, r := range recipes {
+		byName[r.Head["base"]] = append(byName[r.Head["base"]], r)
+	}
+	for _, base := range slices.Sorted(maps.Keys(byName)) {
+		groups = append(groups, byName[base])
+	}
+	return groups
 }
 
 // List returns the values of a key, which are separated by commas or are on several lines.
@@ -158,7 +197,7 @@ func Mutants(c *runner.Course, lab *marks.Lab) ([]Mutant, error) {
 
 // ReadMutant reads one mutant, and checks that the tests in its line "caught-by:" belong to the lab.
 func ReadMutant(path string, lab *marks.Lab) (Mutant, error) {
-	r, err := Read(path, "caught-by", "breaks", "shows", "hidden-only")
+	r, err := ReadOnVariant(path, "caught-by", "breaks", "shows", "hidden-only")
 	if err != nil {
 		return Mutant{}, err
 	}

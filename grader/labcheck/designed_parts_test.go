@@ -14,23 +14,30 @@ import (
 	"distlabs/labrpc/tool/testrun"
 )
 
-// The tests of 5T repeat a scenario many times, and know none of the messages. Their failures must still get a short
-// run, also if a call never returns, or if a node crashed in the middle of its work.
-func TestCostlyTransactionsGetShortRuns(t *testing.T) {
+// shortRuns maps the names of some mutants to a test that they fail, and to a step that this failure needs.
+type shortRuns map[string]struct{ test, story string }
+
+// The tests of a part whose protocol students design repeat a scenario many times, and know none of the messages. Their
+// failures must still get a short run, also if something never happens, or if a node crashed in the middle of its work.
+func TestCostlyDesignedPartsGetShortRuns(t *testing.T) {
 	runnertest.Costly(t)
-	cases := map[string]struct {
-		test  string
-		story string // a step that the failure needs
-	}{
+	checkShortRuns(t, "lab1-clocks", shortRuns{
+		"R08-ring-only":          {"TestRelay1R", "the test: connect only"},
+		"R18-merge-is-not-saved": {"TestRestarts1R", "crash"},
+	})
+	checkShortRuns(t, "lab5-kvraft", shortRuns{
 		"T01-write-skew":               {"TestCrossing5T", "begin"},
 		"T06-deadlock":                 {"TestCrossing5T", "begin"},
 		"T13-decision-is-not-saved":    {"TestShardCrashes5T", "just after sending"},
 		"T19-single-server":            {"TestOneClient5T", "shard a: "},
 		"T20-locks-the-whole-shard":    {"TestDeadShards5T", "crash"},
 		"T31-clerk-releases-the-locks": {"TestClientCrashes5T", "client 4: crash"},
-	}
+	})
+}
+
+func checkShortRuns(t *testing.T, dir string, cases shortRuns) {
 	course := theCourse(t)
-	lab, err := marks.FindLab(course.Labs, "lab5-kvraft")
+	lab, err := marks.FindLab(course.Labs, dir)
 	require.NoError(t, err)
 	mutants, err := recipe.Mutants(course, lab)
 	require.NoError(t, err)

@@ -1,0 +1,157 @@
+package replicatest
+
+import (
+	"fmt"
+	"time"
+
+	"distlabs/labrpc"
+	"distlabs/labrpc/blackbox"
+)
+
+// Quiet is the time within which idle servers must have cleaned up. A server that asks one random peer a second needs
+// most of it to be sure that it has heard from each of them.
+const Quiet = time.Minute
+
+// quietTimes are the waits before a measurement. Most designs meet the limits after the first one, which saves time.
+var quietTimes = []time.Duration{10 * time.Second, Quiet}
+
+// The limits of [StateIsBounded] and [TrafficIsBounded].
+const (
+	mostGrowth       = 2000 // bytes on all disks
+	mostTokenBytes   = 1000
+	mostIdleRequests = 250 // in a second
+
+	storedValues = 100
+	valueBytes   = 1000
+)
+
+// costTable holds the rows of the course's three designs. A test of the course checks that they are current.
+var costTable = blackbox.CostTable{
+	Caption: "For each write; while idle; and for a dead server that misses 30 writes:",
+	Columns: []string{"spread ms", "requests", "sent kB", "idle kB/s", "kept kB", "return kB"},
+	Ours: [][]string{
+		{"states", "220", "2", "11", "18", "0", "7"},
+		{"deltas", "85", "20", "26", "0", "0", "16"},
+		{"log", "10", "16", "21", "0", "122", "216"},
+	},
+}
+
+// CheckGrowth checks [StateIsBounded]. It compares the disks before and after grow, which must leave values only in x
+// and y.
+func (c *Cluster) CheckGrowth(grow func()) {
+	before := c.restingSize(quietTimes[0])
+	grow()
+	var after int
+	for _, quiet := range quietTimes {
+		if after = c.restingSize(quiet); after <= before+mostGrowth {
+			break
+		}
+	}
+	if after > before+mostGrowth {
+		c.Failf(StateIsBounded, "all disks together grew from %d to %d bytes, although the store holds as many values as "+
+			"before; the limit is 2,000 more", before, after)
+	}
+	c.mu.Lock()
+	longest := c.longestToken
+	c.mu.Unlock()
+	if longest > mostTokenBytes {
+		c.Failf(StateIsBounded, "a client received a token of %d bytes; the limit is 1,000", longest)
+	}
+}
+
+// restingSize returns the size of all disks after a quiet time. A design may discard its records while it is idle, but
+// save this only with its next change. So each server first gets two more writes, which also remove all siblings.
+func (c *Cluster) restingSize(quiet time.Duration) int {
+	c.Settle()
+	c.Sleep(quiet)
+	for id := range labrpc.NodeID(Servers) {
+		c.Write(0, id, "x")
+		c.Write(0, id, "y")
+		c.Converge()
+	}
+	c.Sleep(quiet)
+	return c.SavedBytes()
+}
+
+// MeasureCosts checks [TrafficIsBounded]. If the test passes, it shows the costs beside those of the course's designs.
+func (c *Cluster) MeasureCosts() {
+	for id := range labrpc.NodeID(Servers) {
+		c.Write(int(id), id, "x")
+	}
+	c.Converge()
+	c.Sleep(quietTimes[0])
+	small := c.WorkOf(func() { c.Sleep(quietTimes[0]) })
+	c.padding = valueBytes
+	for i := range storedValues {
+		c.Write(i%Servers, labrpc.NodeID(i%Servers), fmt.Sprint("key", i))
+	}
+	c.Converge()
+
+	idle := c.measureIdle(small.Bytes / small.Duration.Seconds())
+	spread, requests, bytes := c.measureWrites(idle)
+	kept, sent := c.measureAbsence(idle)
+	c.Measured(costTable.Lines([]string{
+		fmt.Sprint(spread.Milliseconds()),
+		blackbox.Rounded(requests),
+		blackbox.Rounded(bytes / 1000),
+		blackbox.Rounded(idle.Bytes / idle.Duration.Seconds() / 1000),
+		blackbox.Rounded(kept / 1000),
+		blackbox.Rounded(sent / 1000),
+	}))
+}
+
+// measureIdle measures and checks the idle servers, which sent smallRate bytes a second when they had only one key. It
+// watches them for as long as a write may take to spread, so that it can't miss a periodic exchange of the whole store.
+func (c *Cluster) measureIdle(smallRate float64) (idle blackbox.Work) {
+	mostBytes := 1.5*smallRate + 500
+	var requests, bytes float64
+	for _, quiet := range quietTimes {
+		c.Sleep(quiet)
+		idle = c.WorkOf(func() { c.Sleep(Patience) })
+		requests, bytes = idle.Requests/idle.Duration.Seconds(), idle.Bytes/idle.Duration.Seconds()
+		if requests <= mostIdleRequests && bytes <= mostBytes {
+			return idle
+		}
+	}
+	if requests > mostIdleRequests {
+		c.Failf(TrafficIsBounded, "the idle servers sent %.0f requests a second; the limit is %d", requests, mostIdleRequests)
+	}
+	c.Failf(TrafficIsBounded, "the idle servers sent %.0f bytes a second with one key, but %.0f with %d more; the limit is %.0f",
+		smallRate, bytes, storedValues, mostBytes)
+	return idle
+}
+
+// measureWrites measures and checks the mean costs of a write.
+func (c *Cluster) measureWrites(idle blackbox.Work) (spread time.Duration, requests, bytes float64) {
+	const writes = 10
+	busy := c.WorkOf(func() {
+		for i := range writes {
+			began := c.Now()
+			c.Write(i%Servers, labrpc.NodeID(i%Servers), "x")
+			c.Converge()
+			c.mu.Lock()
+			spread += c.changedAt - began
+			c.mu.Unlock()
+			c.Sleep(time.Second + time.Duration(c.Rand().Int64N(int64(time.Second))))
+		}
+	}).Beyond(idle)
+	if busy.Bytes/writes > storedValues*valueBytes {
+		c.Failf(TrafficIsBounded, "a write of 1,000 bytes caused %.0f bytes of traffic on average; the limit is 100,000, "+
+			"which is the size of the whole store", busy.Bytes/writes)
+	}
+	return spread / writes, busy.Requests / writes, busy.Bytes / writes
+}
+
+// measureAbsence returns the bytes that the servers save while one of them is down, and those that they send when it
+// returns.
+func (c *Cluster) measureAbsence(idle blackbox.Work) (kept, sent float64) {
+	c.Net().Crash(Servers - 1)
+	before := c.SavedBytes()
+	for range 30 {
+		c.Write(0, 0, "x")
+		c.Sleep(100 * ms)
+	}
+	c.Converge()
+	kept = float64(max(0, c.SavedBytes()-before))
+	return kept, c.WorkOf(c.Settle).Beyond(idle).Bytes
+}

@@ -1,0 +1,9 @@
+package replicatest
+
+import (
+	"testing"
+
+	"distlabs/labrpc/trace/tracetest"
+)
+
+func TestRules(t *testing.T) { tracetest.CheckRules(t, AllRules) }
