@@ -9,5 +9,6 @@
 // The student's program may do anything, so it runs in its own process: a panic ends only that process. [Binary.Test]
 // runs tests once. A [Process] keeps running and serves requests, each of which runs schedules on a test's nodes.
 //
-// The messages about processes that end early are in package stack, in endings.go.
+// This package prints nothing. Package screen lays out a failure, and package stack words the messages about processes
+// that end early.
 package testrun
