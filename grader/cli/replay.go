@@ -17,7 +17,7 @@ import (
 	"distlabs/grader/marks"
 	"distlabs/grader/people"
 	"distlabs/grader/runner"
-	"distlabs/labrpc/tool/testrun"
+	"distlabs/labrpc/tool/testprocess"
 )
 
 type replayCommand struct {
@@ -149,15 +149,15 @@ type finishedRun struct {
 // and leaves that repetition's files in dir.
 func repeatRun(
 	ctx context.Context, course *runner.Course, bin *runner.Binary, run marks.Run, dir string,
-) (shown finishedRun, tally testrun.Tally, err error) {
-	times := testrun.UsualTimes
+) (shown finishedRun, tally testprocess.Tally, err error) {
+	times := testprocess.UsualTimes
 	if run.RealTime {
 		times = maxRealTimeRuns
 	}
 	failed := false
-	tally, err = testrun.Repetition[finishedRun]{
+	tally, err = testprocess.Repetition[finishedRun]{
 		Times:  times,
-		Enough: testrun.UsualEnough,
+		Enough: testprocess.UsualEnough,
 		Run: func(ctx context.Context, _ int) (finishedRun, error) {
 			runDir := dir
 			if failed {
@@ -169,18 +169,18 @@ func repeatRun(
 			}
 			return finishedRun{outcome: course.Check(run, bin.Lab, p), printed: p.Stdout + p.Stderr}, nil
 		},
-		Judge: func(m finishedRun) testrun.Judgement {
+		Judge: func(m finishedRun) testprocess.Judgement {
 			if !failed {
 				shown = m
 			}
 			if m.outcome.Verdict == marks.Pass {
-				return testrun.Passed
+				return testprocess.Passed
 			}
 			failed = true
 			if m.outcome.Verdict == marks.Broken || m.outcome.TookLong() {
-				return testrun.FailedSlowly
+				return testprocess.FailedSlowly
 			}
-			return testrun.Failed
+			return testprocess.Failed
 		},
 	}.Do(ctx)
 	return shown, tally, err

@@ -19,7 +19,7 @@ import (
 	"distlabs/grader/marks"
 	"distlabs/grader/runner"
 	"distlabs/labrpc/source"
-	"distlabs/labrpc/tool/testrun"
+	"distlabs/labrpc/tool/testprocess"
 	"distlabs/labrpc/tool/why"
 )
 
@@ -148,7 +148,7 @@ func (c *Class) ask(ctx context.Context, s *search, sheet *Sheet) error {
 				public = append(public, test.Name)
 			}
 		}
-		r, err := s.Test(ctx, testrun.Tests{Tests: public})
+		r, err := s.Test(ctx, testprocess.Tests{Tests: public})
 		if err != nil {
 			return err
 		}

@@ -16,7 +16,7 @@ import (
 	"distlabs/labrpc/course"
 	"distlabs/labrpc/result"
 	"distlabs/labrpc/tool/leaveout"
-	"distlabs/labrpc/tool/testrun"
+	"distlabs/labrpc/tool/testprocess"
 )
 
 // A searcher runs a submission in the grader's sandbox.
@@ -37,7 +37,7 @@ const (
 
 // Test runs tests, also without some statements. Like the grader, it runs a test again alone if it failed after
 // others in the same process. It ends with the first test that fails. An error means that there is no verdict.
-func (r *searcher) Test(ctx context.Context, t testrun.Tests) (testrun.Record, error) {
+func (r *searcher) Test(ctx context.Context, t testprocess.Tests) (testprocess.Record, error) {
 	var left []marks.Run
 	for _, name := range t.Tests {
 		for n, seed := range append(t.Seeds, firstSeed)[:max(1, len(t.Seeds))] {
@@ -50,11 +50,11 @@ func (r *searcher) Test(ctx context.Context, t testrun.Tests) (testrun.Record, e
 	}
 	dir, err := r.folder()
 	if err != nil {
-		return testrun.Record{}, err
+		return testprocess.Record{}, err
 	}
 	defer os.RemoveAll(dir)
 	reached := filepath.Join(dir, "reached.txt")
-	var all testrun.Record
+	var all testprocess.Record
 	err = r.course.RunAll(ctx, runner.Schedule{
 		Slots: r.slots,
 		Binary: func(ctx context.Context, race bool) (*runner.Binary, error) {
@@ -78,13 +78,13 @@ func (r *searcher) Test(ctx context.Context, t testrun.Tests) (testrun.Record, e
 		},
 	})
 	if err != nil {
-		return testrun.Record{}, err
+		return testprocess.Record{}, err
 	}
 	numbers, err := disk.ReadUntrusted(reached)
 	if err == nil && numbers == nil { // each process creates the file
 		err = errors.New("could not determine which statements the tests reached")
 	}
-	all.Reached = testrun.Reached(numbers)
+	all.Reached = testprocess.Reached(numbers)
 	return all, err
 }
 
@@ -101,7 +101,7 @@ func (r *searcher) binary(ctx context.Context, race bool, without []int,
 	own := *bin
 	own.Lab = &r.lab
 	own.Writable = []string{dir}
-	own.Env = slices.Concat(bin.Env, []string{testrun.Without(without)}, env)
+	own.Env = slices.Concat(bin.Env, []string{testprocess.Without(without)}, env)
 	return &own, nil
 }
 

@@ -15,7 +15,7 @@ import (
 	"distlabs/grader/labcheck/recipe"
 	"distlabs/grader/marks"
 	"distlabs/grader/runner"
-	"distlabs/labrpc/tool/testrun"
+	"distlabs/labrpc/tool/testprocess"
 )
 
 // suites holds what [suiteOnce] has prepared, by its folder. Go's cache doesn't keep linked test binaries, and several
@@ -66,11 +66,11 @@ func buildPrograms(t *testing.T, course *runner.Course, lab *marks.Lab, pkg stri
 
 // buildForStudents is [buildPrograms] for the tests in a lab's folder.
 func buildForStudents(t *testing.T, course *runner.Course, lab *marks.Lab, reference map[string][]byte,
-	programs map[string]map[string][]byte) func(t *testing.T, name string, race bool) testrun.Binary {
+	programs map[string]map[string][]byte) func(t *testing.T, name string, race bool) testprocess.Binary {
 	binaryOf := buildPrograms(t, course, lab, lab.Dir, reference, programs)
-	return func(t *testing.T, name string, race bool) testrun.Binary {
+	return func(t *testing.T, name string, race bool) testprocess.Binary {
 		bin := binaryOf(t, name, race)
-		return testrun.Binary{Path: bin.Path, Dir: bin.Dir, Env: bin.Env}
+		return testprocess.Binary{Path: bin.Path, Dir: bin.Dir, Env: bin.Env}
 	}
 }
 

@@ -16,7 +16,7 @@ import (
 	"distlabs/grader/runner"
 	"distlabs/grader/runner/runnertest"
 	labcourse "distlabs/labrpc/course"
-	"distlabs/labrpc/tool/testrun"
+	"distlabs/labrpc/tool/testprocess"
 )
 
 // A checkpoint is a step of a handout that ends with "Make `Test…` pass". Its tests must pass without the later steps,
@@ -82,10 +82,10 @@ func checkCheckpoints(t *testing.T, suite *runner.Suite, stages []stage) {
 }
 
 // hasDataRace reports whether the race detector finds a race while it runs some tests.
-func hasDataRace(t *testing.T, bin testrun.Binary, tests []string) bool {
-	record, err := bin.Test(t.Context(), testrun.Tests{Tests: tests, Limit: time.Hour, Race: true})
+func hasDataRace(t *testing.T, bin testprocess.Binary, tests []string) bool {
+	record, err := bin.Test(t.Context(), testprocess.Tests{Tests: tests, Limit: time.Hour, Race: true})
 	require.NoError(t, err)
-	if len(record.Races(testrun.Code{})) > 0 {
+	if len(record.Races(testprocess.Code{})) > 0 {
 		return true
 	}
 	require.Zero(t, record.Exit, record.Printed())
@@ -107,11 +107,11 @@ func buildStages(t *testing.T, reader stageReader, stages []stage) *runner.Suite
 }
 
 // stageBinary returns the tests of one stage. If race is true, they can also run under the race detector.
-func stageBinary(t *testing.T, shared *runner.Suite, s stage, race bool) testrun.Binary {
+func stageBinary(t *testing.T, shared *runner.Suite, s stage, race bool) testprocess.Binary {
 	suite := shared.Solution(s.name, t.TempDir())
 	plain, err := suite.Binary(t.Context(), false)
 	require.NoError(t, err)
-	bin := testrun.Binary{Path: plain.Path, Dir: plain.Dir, Env: plain.Env}
+	bin := testprocess.Binary{Path: plain.Path, Dir: plain.Dir, Env: plain.Env}
 	if race {
 		racy, err := suite.Binary(t.Context(), true)
 		require.NoError(t, err)

@@ -32,7 +32,7 @@ import (
 	"distlabs/lab5-kvraft/txntest"
 	"distlabs/labrpc/linear"
 	"distlabs/labrpc/order"
-	"distlabs/labrpc/tool/testrun"
+	"distlabs/labrpc/tool/testprocess"
 	"distlabs/labrpc/trace"
 )
 
@@ -153,7 +153,7 @@ type counterexample struct {
 	test        string // that failed; "" if none did
 	seed        uint64 // of the failure
 	rule        string // that was violated
-	short       testrun.Response
+	short       testprocess.Response
 	shorten     time.Duration // the processor time to shorten the run
 	tests       time.Duration // the processor time until a test failed
 	schedule    time.Duration // the processor time until a random schedule failed
@@ -276,13 +276,13 @@ func (m *measurement) canExplore(bin *runner.Binary, test string) bool {
 	return can
 }
 
-func (m *measurement) process(bin *runner.Binary, test string) *testrun.Process {
-	return &testrun.Process{Lab: m.lab.Dir, Test: test, Binary: bin.Path, Dir: bin.Dir}
+func (m *measurement) process(bin *runner.Binary, test string) *testprocess.Process {
+	return &testprocess.Process{Lab: m.lab.Dir, Test: test, Binary: bin.Path, Dir: bin.Dir}
 }
 
 // ask returns the answer of a new process and its processor time. On a busy machine, the process
 // may be stopped before it has an answer.
-func (m *measurement) ask(bin *runner.Binary, test string, q order.Request) (testrun.Response, time.Duration) {
+func (m *measurement) ask(bin *runner.Binary, test string, q order.Request) (testprocess.Response, time.Duration) {
 	before := processorTime(m.t)
 	p := m.process(bin, test)
 	a, err := p.Ask(q)
@@ -331,10 +331,10 @@ func (m *measurement) runTests(c *counterexample, bin *runner.Binary, tests []ma
 // explore runs random schedules as lab explore does, until one fails.
 func (m *measurement) explore(c *counterexample, bin *runner.Binary, tests []string, seed uint64) {
 	before := processorTime(m.t)
-	tests, err := testrun.Turns(tests, func(test string) *testrun.Process { return m.process(bin, test) })
+	tests, err := testprocess.Turns(tests, func(test string) *testprocess.Process { return m.process(bin, test) })
 	require.NoError(m.t, err)
 	for turn := 0; processorTime(m.t)-before < *limit && len(tests) > 0; turn++ {
-		test, q := testrun.TurnOf(turn, tests, seed+1)
+		test, q := testprocess.TurnOf(turn, tests, seed+1)
 		if q.Limit = *limit; q.Pauses {
 			q.Limit = time.Second
 		}

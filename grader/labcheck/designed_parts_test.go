@@ -11,7 +11,7 @@ import (
 	"distlabs/grader/marks"
 	"distlabs/grader/runner/runnertest"
 	"distlabs/labrpc/order"
-	"distlabs/labrpc/tool/testrun"
+	"distlabs/labrpc/tool/testprocess"
 )
 
 // shortRuns maps the names of some mutants to a test that they fail, and to a step that this failure needs.
@@ -47,7 +47,7 @@ func checkShortRuns(t *testing.T, dir string, cases shortRuns) {
 	for _, m := range mutants {
 		t.Run(m.Name, func(t *testing.T) {
 			bin := binary(m)
-			p := &testrun.Process{Lab: lab.Dir, Test: cases[m.Name].test, Seed: 1, Binary: bin.Path, Dir: bin.Dir}
+			p := &testprocess.Process{Lab: lab.Dir, Test: cases[m.Name].test, Seed: 1, Binary: bin.Path, Dir: bin.Dir}
 			defer p.Stop()
 			short, err := p.Ask(order.Request{Seed: 1, Script: true, Shrink: order.ShortBudget})
 			require.NoError(t, err)

@@ -17,7 +17,7 @@ import (
 	"distlabs/grader/runner/runnertest"
 	"distlabs/labrpc/order"
 	"distlabs/labrpc/result"
-	"distlabs/labrpc/tool/testrun"
+	"distlabs/labrpc/tool/testprocess"
 )
 
 // binaryOf returns the path of a program with the hidden tests of a lab, which include the public ones, and a solution.
@@ -46,7 +46,7 @@ func TestCostlyExploringPassesTheReference(t *testing.T) {
 				if !public[test.Name] {
 					continue
 				}
-				p := &testrun.Process{Lab: lab.Dir, Test: test.Name, Binary: binary, Dir: course.Path(lab.Dir)}
+				p := &testprocess.Process{Lab: lab.Dir, Test: test.Name, Binary: binary, Dir: course.Path(lab.Dir)}
 				searchPasses(t, p, order.Request{Seed: 1, Runs: *exploreRuns})
 				searchPasses(t, p, order.Request{Seed: 1, Runs: *exploreRuns / 5, Pauses: true})
 				p.Stop()
@@ -56,9 +56,9 @@ func TestCostlyExploringPassesTheReference(t *testing.T) {
 }
 
 // searchPasses checks that none of a request's runs fails, unless the test's nodes can't follow schedules.
-func searchPasses(t *testing.T, p *testrun.Process, q order.Request) {
+func searchPasses(t *testing.T, p *testprocess.Process, q order.Request) {
 	a, err := p.Ask(q)
-	if errors.Is(err, testrun.ErrUnsupported) {
+	if errors.Is(err, testprocess.ErrUnsupported) {
 		return
 	}
 	assert.NoError(t, err, p.Test)
@@ -114,12 +114,12 @@ func TestCostlyExploringFindsMutants(t *testing.T) {
 			t.Run(m.Name, func(t *testing.T) {
 				tc := cases[m.Name]
 				bin := binary(m)
-				p := &testrun.Process{Lab: lab.Dir, Test: tc.test, Binary: bin.Path, Dir: bin.Dir}
+				p := &testprocess.Process{Lab: lab.Dir, Test: tc.test, Binary: bin.Path, Dir: bin.Dir}
 				if m.Name == "K12-lease-without-a-margin" {
 					p.Seed = 2 // three servers; with five, the run stays long
 				}
 				defer p.Stop()
-				var found, short testrun.Response
+				var found, short testprocess.Response
 				for try := 0; try == 0 || try < 3 && len(short.Steps) > tc.most; try++ {
 					q := order.Request{Seed: found.Seed + 1, Runs: 300}
 					if slices.Contains(scripted, m.Name) {
@@ -143,7 +143,7 @@ func TestCostlyExploringFindsMutants(t *testing.T) {
 }
 
 // checkVariables checks that a short run also fails if it is watched, and then shows lines of this lab only.
-func checkVariables(t *testing.T, p *testrun.Process, course *runner.Course, lab *marks.Lab, short testrun.Response) {
+func checkVariables(t *testing.T, p *testprocess.Process, course *runner.Course, lab *marks.Lab, short testprocess.Response) {
 	watched, err := p.Ask(order.Request{Seed: short.Seed, Steps: short.Steps, Watch: true, Film: true})
 	require.NoError(t, err)
 	require.NotNil(t, watched.Failure)

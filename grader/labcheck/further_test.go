@@ -17,7 +17,7 @@ import (
 	"distlabs/grader/runner/runnertest"
 	labcourse "distlabs/labrpc/course"
 	"distlabs/labrpc/source"
-	"distlabs/labrpc/tool/testrun"
+	"distlabs/labrpc/tool/testprocess"
 )
 
 var (
@@ -108,18 +108,18 @@ func correctSolutions(t *testing.T, variety *Variety) []Combination {
 }
 
 // furtherTestsPass runs the further tests of some parts, or of all if parts is empty.
-func furtherTestsPass(t *testing.T, lab *marks.Lab, bin testrun.Binary, parts []string) {
+func furtherTestsPass(t *testing.T, lab *marks.Lab, bin testprocess.Binary, parts []string) {
 	tests, err := bin.List(t.Context())
 	require.NoError(t, err)
 	tests = slices.DeleteFunc(tests, func(test string) bool {
 		return !labcourse.IsFurther(test) || len(parts) > 0 && !slices.Contains(parts, labcourse.PartOf(lab.Dir, test))
 	})
 	require.NotEmpty(t, tests)
-	var runs []testrun.Tests // a process for each, because a correct program may leave goroutines
+	var runs []testprocess.Tests // a process for each, because a correct program may leave goroutines
 	for _, test := range tests {
-		runs = append(runs, testrun.Tests{Tests: []string{test}, Limit: time.Hour})
+		runs = append(runs, testprocess.Tests{Tests: []string{test}, Limit: time.Hour})
 		for seed := range uint64(*furtherSeeds) {
-			runs = append(runs, testrun.Tests{Tests: []string{test}, Limit: time.Hour, Seeds: []uint64{seed + 1}})
+			runs = append(runs, testprocess.Tests{Tests: []string{test}, Limit: time.Hour, Seeds: []uint64{seed + 1}})
 		}
 	}
 	for _, run := range runs {

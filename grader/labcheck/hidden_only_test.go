@@ -16,7 +16,7 @@ import (
 	"distlabs/grader/runner/runnertest"
 	labcourse "distlabs/labrpc/course"
 	"distlabs/labrpc/result"
-	"distlabs/labrpc/tool/testrun"
+	"distlabs/labrpc/tool/testprocess"
 )
 
 // otherSeeds are the first seeds that "lab test" tries after each test's default seed.
@@ -64,7 +64,7 @@ func TestCostlyStudentsFindMutants(t *testing.T) {
 
 // mutantsForStudents returns a lab's mutants, and a function that returns the students' tests with one of them.
 func mutantsForStudents(t *testing.T, course *runner.Course, lab *marks.Lab) (mutants []recipe.Mutant,
-	ungraded []*recipe.Recipe, binaryOf func(t *testing.T, name string, race bool) testrun.Binary) {
+	ungraded []*recipe.Recipe, binaryOf func(t *testing.T, name string, race bool) testprocess.Binary) {
 	reference, err := course.Reference(lab)
 	require.NoError(t, err)
 	paths, err := recipe.MutantFiles(lab).Find(course)
@@ -74,7 +74,7 @@ func mutantsForStudents(t *testing.T, course *runner.Course, lab *marks.Lab) (mu
 	for _, m := range mutants {
 		recipes = append(recipes, m.Recipe)
 	}
-	builders := make(map[string]func(*testing.T, string, bool) testrun.Binary) // by recipe
+	builders := make(map[string]func(*testing.T, string, bool) testprocess.Binary) // by recipe
 	for _, related := range recipe.ByBase(recipes) {
 		programs := make(map[string]map[string][]byte)
 		for _, r := range related {
@@ -88,7 +88,7 @@ func mutantsForStudents(t *testing.T, course *runner.Course, lab *marks.Lab) (mu
 			builders[name] = build
 		}
 	}
-	return mutants, ungraded, func(t *testing.T, name string, race bool) testrun.Binary { return builders[name](t, name, race) }
+	return mutants, ungraded, func(t *testing.T, name string, race bool) testprocess.Binary { return builders[name](t, name, race) }
 }
 
 func isHiddenOnly(m recipe.Mutant) bool { return m.Head["hidden-only"] != "" }
@@ -147,7 +147,7 @@ func partsNamedBy(lab *marks.Lab, m recipe.Mutant) (parts []string) {
 // foundBy runs the public and further tests of a mutant's parts, and returns the first failure. The public tests that
 // the mutant names and its entry in knownFailures run first, because they usually fail at once. A hidden-only mutant
 // gets only the default seeds in the other tests, which is enough to notice an outdated line.
-func foundBy(t *testing.T, lab *marks.Lab, bin testrun.Binary, public map[string]bool, m recipe.Mutant) finding {
+func foundBy(t *testing.T, lab *marks.Lab, bin testprocess.Binary, public map[string]bool, m recipe.Mutant) finding {
 	named := slices.DeleteFunc(slices.Clone(m.CaughtBy), func(test string) bool { return !public[test] })
 	if len(named) > 0 {
 		if found := failureForStudents(t, bin, named); found.text != "" {
@@ -178,7 +178,7 @@ func foundBy(t *testing.T, lab *marks.Lab, bin testrun.Binary, public map[string
 }
 
 // failureForStudents is like firstFailure, with each test's default seed and then with otherSeeds.
-func failureForStudents(t *testing.T, bin testrun.Binary, tests []string) finding {
+func failureForStudents(t *testing.T, bin testprocess.Binary, tests []string) finding {
 	if found := firstFailure(t, bin, tests, nil); found.text != "" {
 		return found
 	}
@@ -193,8 +193,8 @@ type finding struct {
 }
 
 // firstFailure runs tests until one fails, and returns that run.
-func firstFailure(t *testing.T, bin testrun.Binary, tests []string, seeds []uint64) finding {
-	run := testrun.Tests{Tests: tests, Seeds: seeds, Limit: time.Hour, First: true, Long: true}
+func firstFailure(t *testing.T, bin testprocess.Binary, tests []string, seeds []uint64) finding {
+	run := testprocess.Tests{Tests: tests, Seeds: seeds, Limit: time.Hour, First: true, Long: true}
 	record, err := bin.Test(t.Context(), run)
 	require.NoError(t, err)
 	for _, result := range record.Results { // a test may have several runs, and continue after one has failed

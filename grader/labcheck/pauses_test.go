@@ -18,7 +18,7 @@ import (
 	"distlabs/labrpc/explore"
 	"distlabs/labrpc/order"
 	"distlabs/labrpc/result"
-	"distlabs/labrpc/tool/testrun"
+	"distlabs/labrpc/tool/testprocess"
 )
 
 // These programs read a value in one critical section and use it in a later one. They pass the hidden tests, in
@@ -49,12 +49,12 @@ func TestCostlyPausesFindMutants(t *testing.T) {
 // pausesFind fails the test unless a run of a mutant fails, and the search for a short run shows a pause. That search
 // has limits of real time, and goroutines may run in another order, so it may try a few failures.
 func pausesFind(t *testing.T, lab *marks.Lab, m recipe.Mutant, bin *runner.Binary) {
-	p := &testrun.Process{Lab: lab.Dir, Test: m.Head["test"], Binary: bin.Path, Dir: bin.Dir}
+	p := &testprocess.Process{Lab: lab.Dir, Test: m.Head["test"], Binary: bin.Path, Dir: bin.Dir}
 	p.Limit = 10 * time.Minute // on a busy machine, the search for a short run exceeds the usual limit
 	defer p.Stop()
 	const mostSearches = 3
 	for turn, searches := 0, 0; turn < 300 && searches < mostSearches; turn++ {
-		_, q := testrun.TurnOf(turn, []string{p.Test}, 1)
+		_, q := testprocess.TurnOf(turn, []string{p.Test}, 1)
 		found, err := p.Ask(q)
 		require.NoError(t, err)
 		if found.Failure == nil {
@@ -122,7 +122,7 @@ func TestCostlyGeneratedPausesFindMutants(t *testing.T) {
 	}
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {
-			run := testrun.Tests{Tests: []string{test}, Seeds: seeds, Limit: time.Hour, First: true}
+			run := testprocess.Tests{Tests: []string{test}, Seeds: seeds, Limit: time.Hour, First: true}
 			record, err := binaryOf(t, name, false).Test(t.Context(), run)
 			require.NoError(t, err)
 			require.NotZero(t, record.Exit, "all seeds pass")

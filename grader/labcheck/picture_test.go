@@ -22,7 +22,7 @@ import (
 	"distlabs/labrpc/result"
 	"distlabs/labrpc/simtest"
 	"distlabs/labrpc/testsupport/browsertest"
-	"distlabs/labrpc/tool/testrun"
+	"distlabs/labrpc/tool/testprocess"
 )
 
 // covered returns the steps of a run in whose pictures a message covers a node or another message.
@@ -132,7 +132,7 @@ func TestCostlyThePictureOfAViolationHasTheLastStates(t *testing.T) {
 				s, err := simtest.ReadSchedule(course.Path(lab.Dir + "/schedules/" + name + ".json"))
 				require.NoError(t, err)
 				mutant := mutants[slices.IndexFunc(mutants, func(x recipe.Mutant) bool { return x.Name == m[0] })]
-				p := &testrun.Process{Lab: lab.Dir, Test: s.Test, Binary: binary(mutant).Path, Dir: course.Path(lab.Dir)}
+				p := &testprocess.Process{Lab: lab.Dir, Test: s.Test, Binary: binary(mutant).Path, Dir: course.Path(lab.Dir)}
 				defer p.Stop()
 				failed, err := p.Ask(order.Request{Seed: 1, Steps: s.Steps, Watch: true})
 				require.NoError(t, err)

@@ -14,7 +14,7 @@
 //	short, err := search.Shorten(steps, seed)
 //
 // The search always runs in a test process of its own, because it runs the student's code. "lab test",
-// "lab explore" and "lab debug" send requests to such a process (package testrun). The grader reads only
+// "lab explore" and "lab debug" send requests to such a process (package testprocess). The grader reads only
 // the files of a sandboxed process that has ended, which it starts with the flag -sim.shrink.
 //
 // A schedule can also be written by hand. Its steps have no times: each waits until it is

@@ -9,16 +9,16 @@ import (
 	"distlabs/labrpc"
 	"distlabs/labrpc/explore"
 	"distlabs/labrpc/order"
-	"distlabs/labrpc/tool/testrun"
+	"distlabs/labrpc/tool/testprocess"
 )
 
 // pausing returns a process for a test in testdata/pitfalls in which goroutines stop.
-func pausing(t *testing.T, test string) *testrun.Process {
+func pausing(t *testing.T, test string) *testprocess.Process {
 	if _, err := exec.LookPath("go"); err != nil || labrpc.RaceEnabled {
 		t.Skip("needs the go command, and there are no pauses under the race detector")
 	}
 	bin := programOf(t)
-	p := &testrun.Process{Test: test, Binary: bin, Dir: t.TempDir()}
+	p := &testprocess.Process{Test: test, Binary: bin, Dir: t.TempDir()}
 	t.Cleanup(p.Stop)
 	return p
 }

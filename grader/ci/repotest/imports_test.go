@@ -140,7 +140,7 @@ func TestRulesOfImport(t *testing.T) {
 		{"grader", "grader/cli"},
 		{"grader/report", "grader/review/record"},
 		{"grader/runner/batch", "grader/runner"},
-		{"grader/runner", "labrpc/tool/testrun"},
+		{"grader/runner", "labrpc/tool/testprocess"},
 		{"labrpc/cmd/lab", "labrpc/tool/computer"},
 		{"labrpc/cmd/internal/failure", "labrpc/cmd/internal/run"},
 	} {

@@ -16,9 +16,9 @@ import (
 
 // starters are the files that start a program whose name is not a constant, such as "go" or "git", and what they start.
 var starters = map[string]string{
-	"labrpc/tool/testrun/tests.go":   "tests",
-	"labrpc/tool/testrun/process.go": "tests, which follow schedules",
-	"grader/runner/run.go":           "tests of a submission, whose output it does not trust",
+	"labrpc/tool/testprocess/tests.go":   "tests",
+	"labrpc/tool/testprocess/process.go": "tests, which follow schedules",
+	"grader/runner/run.go":               "tests of a submission, whose output it does not trust",
 
 	"labrpc/cmd/lab/main.go":                    "the program lab-main",
 	"labrpc/cmd/lab-main/other_programs.go":     "another program of the course",
@@ -45,8 +45,8 @@ var starters = map[string]string{
 	"grader/ci/slowest/main.go":                 "go test on our own packages, for CI",
 }
 
-// Only package testrun and the grader's package runner start tests. A new file in this list must not start any:
-// use package testrun.
+// Only package testprocess and the grader's package runner start tests. A new file in this list must not start any:
+// use package testprocess.
 func TestOnlyTwoPackagesStartTests(t *testing.T) {
 	enterRepository(t)
 	require.NoError(t, filepath.WalkDir(".", func(path string, d fs.DirEntry, err error) error {
@@ -64,7 +64,7 @@ func TestOnlyTwoPackagesStartTests(t *testing.T) {
 			return err
 		}
 		require.NotEmpty(t, starters[filepath.ToSlash(path)],
-			"%s starts a program. To start tests, use package testrun, which explains how they end", path)
+			"%s starts a program. To start tests, use package testprocess, which explains how they end", path)
 		return nil
 	}))
 }

@@ -21,7 +21,7 @@ import (
 	"distlabs/grader/internal/disk"
 	"distlabs/grader/marks/markstest"
 	"distlabs/grader/runner"
-	"distlabs/labrpc/cmd/support/testcache"
+	"distlabs/labrpc/testsupport/testcache"
 )
 
 // All is the flag -all.

@@ -19,7 +19,7 @@ import (
 	"distlabs/labrpc"
 	"distlabs/labrpc/cluster"
 	"distlabs/labrpc/cluster/control"
-	"distlabs/labrpc/cmd/support/testcache"
+	"distlabs/labrpc/testsupport/testcache"
 )
 
 const root = "../../.." // of the course

@@ -8,7 +8,7 @@ import (
 
 	"distlabs/labrpc/explore"
 	"distlabs/labrpc/stack"
-	"distlabs/labrpc/tool/testrun"
+	"distlabs/labrpc/tool/testprocess"
 )
 
 // The page and the command show the messages of package stack about programs that end.
@@ -18,7 +18,7 @@ func TestMessageAboutTheEnd(t *testing.T) {
 		"fatal error: runtime: out of memory": "Your program ends in the last step: the program ran out of memory. " +
 			stack.Explain("fatal error: out of memory").Why,
 	} {
-		a := testrun.Response{Crash: line, Ended: testrun.DeathIn(line, testrun.Code{}).Failure}
+		a := testprocess.Response{Crash: line, Ended: testprocess.DeathIn(line, testprocess.Code{}).Failure}
 		a.Steps = []explore.Step{{Kind: explore.Deliver}}
 		require.Equal(t, verdict{Text: want, Panics: true}, ended(a))
 		a.Steps = nil

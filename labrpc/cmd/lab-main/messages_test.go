@@ -19,7 +19,7 @@ import (
 	"distlabs/labrpc/lint"
 	"distlabs/labrpc/source"
 	"distlabs/labrpc/stack"
-	"distlabs/labrpc/tool/testrun"
+	"distlabs/labrpc/tool/testprocess"
 	"distlabs/labrpc/tool/why"
 )
 
@@ -33,8 +33,8 @@ var memorySource = "package fake\n\ntype Table struct{}\n\nfunc (*Table) Put() {
 // A memoryRunner runs tests that use all memory. It is a [why.Runner].
 type memoryRunner struct{ why.Runner }
 
-func (memoryRunner) Test(context.Context, testrun.Tests) (testrun.Record, error) {
-	return testrun.Record{Output: "=== RUN   TestA1A\n", Errors: memory, Exit: 2}, nil
+func (memoryRunner) Test(context.Context, testprocess.Tests) (testprocess.Record, error) {
+	return testprocess.Record{Output: "=== RUN   TestA1A\n", Errors: memory, Exit: 2}, nil
 }
 
 // All commands print the messages of package stack about processes that end early. The tests of lab-debug and
@@ -46,9 +46,9 @@ func TestMessageOfEachCommand(t *testing.T) {
 	l.Dir = filepath.Join(l.Root, l.Name)
 	died := func() *run.Outcome {
 		seed := uint64(1)
-		j := run.Job{Suite: &build.Suite{Lab: l, Binary: testrun.Binary{Dir: l.Dir}}, Test: "TestA1A", Dir: t.TempDir()}
+		j := run.Job{Suite: &build.Suite{Lab: l, Binary: testprocess.Binary{Dir: l.Dir}}, Test: "TestA1A", Dir: t.TempDir()}
 		j.Seed = &seed
-		return j.OutcomeOf(&testrun.Record{Output: "=== RUN   TestA1A\n", Errors: memory, Exit: 2})
+		return j.OutcomeOf(&testprocess.Record{Output: "=== RUN   TestA1A\n", Errors: memory, Exit: 2})
 	}
 	end := func(s session, all failure.List, o failure.Options) { s.term.PrintEnd(all.Screen(o), func() {}) }
 	for command, print := range map[string]func(session){
@@ -64,7 +64,7 @@ func TestMessageOfEachCommand(t *testing.T) {
 			end(s, failure.List{Tests: []*run.Outcome{died()}}, failure.Options{Roomy: true, IsReplay: true})
 		},
 		"explore": func(s session) {
-			f := &search.Finding{Lab: l, Test: "TestA1A", Response: testrun.Response{Crash: memory}}
+			f := &search.Finding{Lab: l, Test: "TestA1A", Response: testprocess.Response{Crash: memory}}
 			end(s, failure.List{Schedule: f}, failure.Options{})
 		},
 		"why": func(s session) {

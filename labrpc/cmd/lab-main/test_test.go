@@ -11,7 +11,7 @@ import (
 	"distlabs/labrpc/cmd/internal/lab"
 	"distlabs/labrpc/cmd/internal/run"
 	"distlabs/labrpc/result"
-	"distlabs/labrpc/tool/testrun"
+	"distlabs/labrpc/tool/testprocess"
 )
 
 func TestSearchOmitsFurtherCheckpoints(t *testing.T) {
@@ -38,7 +38,7 @@ func TestPassingSaysIfSeedsWereLeftOut(t *testing.T) {
 	var out strings.Builder
 	c := testCommand{session: sessionIn("", &out), lab: lab.Lab{Root: t.TempDir(), Name: "lab6-vote"}}
 	results := []result.Result{{Seed: 1, Passed: true}, {Seed: 2, Passed: true}}
-	c.summary.cutShort = []run.Series{{Job: run.Job{Test: "TestFurtherGenerated6A"}, Record: &testrun.Record{Results: results}}}
+	c.summary.cutShort = []run.Series{{Job: run.Job{Test: "TestFurtherGenerated6A"}, Record: &testprocess.Record{Results: results}}}
 	c.printNext()
 	require.Regexp(t, `(?s)TestFurtherGenerated6A\D+2\D+20\D.* stress lab6-vote`, out.String())
 }
@@ -54,7 +54,7 @@ func TestSearchGivesSomeTimeToGeneratedTests(t *testing.T) {
 
 // ranFor returns the outcome of a test that has passed in this processor time.
 func ranFor(test string, used time.Duration) *run.Outcome {
-	return &run.Outcome{Job: run.Job{Test: test}, Record: testrun.Record{Used: used}, Best: new(result.Result), Passed: true}
+	return &run.Outcome{Job: run.Job{Test: test}, Record: testprocess.Record{Used: used}, Best: new(result.Result), Passed: true}
 }
 
 func TestPlanSeries(t *testing.T) {

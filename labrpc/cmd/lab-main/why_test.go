@@ -18,7 +18,7 @@ import (
 	"distlabs/labrpc/source"
 	"distlabs/labrpc/testsupport/browsertest"
 	"distlabs/labrpc/tool/leaveout"
-	"distlabs/labrpc/tool/testrun"
+	"distlabs/labrpc/tool/testprocess"
 	"distlabs/labrpc/tool/why"
 )
 
@@ -60,7 +60,7 @@ func votes(t *testing.T, run voting) *explainer {
 // A voting runs the test of the program, which fails without any statement.
 type voting func(ctx context.Context, without int)
 
-func (run voting) Test(ctx context.Context, t testrun.Tests) (testrun.Record, error) {
+func (run voting) Test(ctx context.Context, t testprocess.Tests) (testprocess.Record, error) {
 	if len(t.Without) > 0 {
 		run(ctx, t.Without[0])
 	}
@@ -68,15 +68,15 @@ func (run voting) Test(ctx context.Context, t testrun.Tests) (testrun.Record, er
 	if !r.Passed {
 		r.Failure = &result.Failure{Cause: result.Violation, Rule: "OneVote", Text: "two votes"}
 	}
-	return testrun.Record{Results: []result.Result{r}, Reached: []int{1, 2, 3, 4, 5}}, ctx.Err()
+	return testprocess.Record{Results: []result.Result{r}, Reached: []int{1, 2, 3, 4, 5}}, ctx.Err()
 }
 
 func (voting) Start(string, []int) why.Nodes { return noNodes{} }
 
 type noNodes struct{}
 
-func (noNodes) Ask(order.Request) (testrun.Response, error) {
-	return testrun.Response{}, testrun.ErrUnsupported
+func (noNodes) Ask(order.Request) (testprocess.Response, error) {
+	return testprocess.Response{}, testprocess.ErrUnsupported
 }
 
 func (noNodes) Diagram() ([]byte, error) { return nil, errors.New("there is none") }

@@ -15,7 +15,7 @@ import (
 	"distlabs/labrpc/source"
 	"distlabs/labrpc/stack"
 	"distlabs/labrpc/tool/computer"
-	"distlabs/labrpc/tool/testrun"
+	"distlabs/labrpc/tool/testprocess"
 )
 
 // The probe is a tiny lab. An overlay puts it into probeLab, a folder that does not exist. Its files are not in
@@ -37,7 +37,7 @@ type check struct {
 	test   string
 	race   bool
 	claim  string // completes the sentence "it fails the check that …"
-	holds  func(*testrun.Record) bool
+	holds  func(*testprocess.Record) bool
 	pauses bool
 }
 
@@ -55,14 +55,14 @@ var checks = []check{
 }
 
 // nodeCode finds the lines of the probe's node in stacks.
-var nodeCode = testrun.Code{Own: func(f stack.Frame) bool { return strings.HasSuffix(f.File, probeLab+"/"+probeFile) }}
+var nodeCode = testprocess.Code{Own: func(f stack.Frame) bool { return strings.HasSuffix(f.File, probeLab+"/"+probeFile) }}
 
-func passes(r *testrun.Record) bool { return r.Exit == 0 && len(r.Results) > 0 }
+func passes(r *testprocess.Record) bool { return r.Exit == 0 && len(r.Results) > 0 }
 
-func printsWithNode(r *testrun.Record) bool { return strings.Contains(r.Output, "node 1: hello") }
+func printsWithNode(r *testprocess.Record) bool { return strings.Contains(r.Output, "node 1: hello") }
 
-func failsAtNode(rule string) func(*testrun.Record) bool {
-	return func(r *testrun.Record) bool {
+func failsAtNode(rule string) func(*testprocess.Record) bool {
+	return func(r *testprocess.Record) bool {
 		if len(r.Results) == 0 || r.Results[0].Failure == nil {
 			return false
 		}
@@ -71,12 +71,12 @@ func failsAtNode(rule string) func(*testrun.Record) bool {
 	}
 }
 
-func diesAtNode(r *testrun.Record) bool {
+func diesAtNode(r *testprocess.Record) bool {
 	death := r.Death(nodeCode)
 	return death != nil && death.Rule == stack.Panic && death.At != nil
 }
 
-func racesAtNode(r *testrun.Record) bool {
+func racesAtNode(r *testprocess.Record) bool {
 	races := r.Races(nodeCode)
 	return len(races) > 0 && races[0].Yours
 }
@@ -101,7 +101,7 @@ func (g Go) probe(ctx context.Context, race bool) (reason string, err error) {
 		if c.race != race {
 			continue
 		}
-		tests := testrun.Tests{Tests: []string{c.test}, Limit: checkTime, Race: race, Pauses: c.pauses}
+		tests := testprocess.Tests{Tests: []string{c.test}, Limit: checkTime, Race: race, Pauses: c.pauses}
 		record, err := binary.Test(ctx, tests)
 		switch {
 		case err != nil:
@@ -117,7 +117,7 @@ func (g Go) probe(ctx context.Context, race bool) (reason string, err error) {
 }
 
 // lackedResources reports whether a process had too little time or memory for a result.
-func lackedResources(r *testrun.Record) bool {
+func lackedResources(r *testprocess.Record) bool {
 	if death := r.Death(nodeCode); death != nil {
 		return death.Rule == stack.Timeout || death.Rule == stack.OutOfMemory
 	}
@@ -127,7 +127,7 @@ func lackedResources(r *testrun.Record) bool {
 }
 
 // compile compiles the probe into dir. It returns a reason if that fails because of the version of Go.
-func (g Go) compile(ctx context.Context, dir string, race bool) (binary testrun.Binary, reason string, err error) {
+func (g Go) compile(ctx context.Context, dir string, race bool) (binary testprocess.Binary, reason string, err error) {
 	overlay, err := g.overlay(dir)
 	if err != nil {
 		return binary, "", err
@@ -143,7 +143,7 @@ func (g Go) compile(ctx context.Context, dir string, race bool) (binary testrun.
 	out, err := g.Command(ctx, append(args, "./"+probeLab)...).CombinedOutput()
 	switch fault := computer.Fault(string(out)); {
 	case err == nil:
-		return testrun.Binary{Path: path, Racy: path, Dir: dir}, "", nil
+		return testprocess.Binary{Path: path, Racy: path, Dir: dir}, "", nil
 	case fault != "":
 		return binary, "", errors.New(fault)
 	case ctx.Err() != nil || len(out) == 0:

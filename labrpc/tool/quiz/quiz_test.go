@@ -19,7 +19,7 @@ import (
 	"distlabs/labrpc/source"
 	"distlabs/labrpc/stack"
 	"distlabs/labrpc/tool/leaveout"
-	"distlabs/labrpc/tool/testrun"
+	"distlabs/labrpc/tool/testprocess"
 	"distlabs/labrpc/tool/why"
 )
 
@@ -60,14 +60,14 @@ func (unsupported) Diagram() ([]byte, error) { return nil, nil }
 
 func (unsupported) Stop() {}
 
-func (unsupported) Ask(order.Request) (testrun.Response, error) {
-	return testrun.Response{}, testrun.ErrUnsupported
+func (unsupported) Ask(order.Request) (testprocess.Response, error) {
+	return testprocess.Response{}, testprocess.ErrUnsupported
 }
 
 func (runner) Start(string, []int) why.Nodes { return unsupported{} }
 
-func (r runner) Test(_ context.Context, t testrun.Tests) (testrun.Record, error) {
-	var report testrun.Record
+func (r runner) Test(_ context.Context, t testprocess.Tests) (testprocess.Record, error) {
+	var report testprocess.Record
 	for _, st := range r.p.Statements {
 		report.Reached = append(report.Reached, st.Number)
 	}
@@ -268,9 +268,9 @@ type endlessRunner struct {
 	calls *int
 }
 
-func (r endlessRunner) Test(context.Context, testrun.Tests) (testrun.Record, error) {
+func (r endlessRunner) Test(context.Context, testprocess.Tests) (testprocess.Record, error) {
 	*r.calls++
-	return testrun.Record{Slow: true, Used: r.used}, nil
+	return testprocess.Record{Slow: true, Used: r.used}, nil
 }
 
 // A statement without which the tests do not end is not tried with slower tests, and has a longer time only if

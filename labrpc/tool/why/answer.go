@@ -83,7 +83,7 @@ func (a *Answer) unexplained() bool { return a.Kind == Nothing || a.Kind == Unre
 // Short reports whether the answer has a short run.
 func (a *Answer) Short() bool { return len(a.Steps) > 0 }
 
-// seeds returns the seeds of a [testrun.Tests] that repeats the run.
+// seeds returns the seeds of a [testprocess.Tests] that repeats the run.
 func (a *Answer) seeds() []uint64 {
 	if a.Seed == 0 {
 		return nil

@@ -12,7 +12,7 @@ import (
 	"distlabs/labrpc/result"
 	"distlabs/labrpc/simtest"
 	"distlabs/labrpc/tool/leaveout"
-	"distlabs/labrpc/tool/testrun"
+	"distlabs/labrpc/tool/testprocess"
 )
 
 // An Engine finds out what the statements of a program are for. Call Check first.
@@ -79,7 +79,7 @@ func (e *Engine) Check(ctx context.Context) (Whole, error) {
 
 func (e *Engine) check(ctx context.Context, part Part) (Checked, error) {
 	c := Checked{Part: part}
-	r, err := e.Runner.Test(ctx, testrun.Tests{Tests: part.Tests, Limit: time.Minute})
+	r, err := e.Runner.Test(ctx, testprocess.Tests{Tests: part.Tests, Limit: time.Minute})
 	if err != nil {
 		return c, err
 	}
@@ -96,7 +96,7 @@ func (e *Engine) check(ctx context.Context, part Part) (Checked, error) {
 		}
 		c.Runs[testOf(&result)] = test
 	}
-	if failed, _ := e.Program.failed(testrun.Tests{Tests: part.Tests}, &r); len(failed) > 0 {
+	if failed, _ := e.Program.failed(testprocess.Tests{Tests: part.Tests}, &r); len(failed) > 0 {
 		c.Failure, c.Failed = failed[0].failure, failed[0].test
 		return c, nil
 	}
@@ -107,7 +107,7 @@ func (e *Engine) check(ctx context.Context, part Part) (Checked, error) {
 		if err == nil {
 			c.World = test // the nodes of a part's tests hardly differ
 			return c, nil
-		} else if !errors.Is(err, testrun.ErrUnsupported) {
+		} else if !errors.Is(err, testprocess.ErrUnsupported) {
 			return c, err
 		}
 	}
@@ -283,7 +283,7 @@ func (e *Engine) budget(tests []string) order.Limits {
 // unlock a mutex, the tests also run with the race detector. It returns the test that fails, or "".
 func (e *Engine) Fails(ctx context.Context, tests []string,
 	without ...int) (test string, f *result.Failure, err error) {
-	t := testrun.Tests{
+	t := testprocess.Tests{
 		Tests:   tests,
 		Without: without,
 		First:   true,
@@ -318,9 +318,9 @@ func (e *Engine) Replay(ctx context.Context, a *Answer, without ...int) (*result
 		if err != nil || r.Crash == "" {
 			return r.Failure, err
 		}
-		return e.Program.death(&testrun.Record{Output: r.Crash}), nil
+		return e.Program.death(&testprocess.Record{Output: r.Crash}), nil
 	}
-	f, _, err := e.rerun(ctx, testrun.Tests{Without: without}, a)
+	f, _, err := e.rerun(ctx, testprocess.Tests{Without: without}, a)
 	return f, err
 }
 
@@ -337,7 +337,7 @@ func (e *Engine) Shorten(p Nodes, test string, without []int, run order.Request)
 }
 
 // rerun runs the test of an answer again.
-func (e *Engine) rerun(ctx context.Context, t testrun.Tests, a *Answer) (*result.Failure, testrun.Record, error) {
+func (e *Engine) rerun(ctx context.Context, t testprocess.Tests, a *Answer) (*result.Failure, testprocess.Record, error) {
 	t.Tests = []string{a.Test}
 	t.Limit = e.slow() * again
 	if t.Without != nil {

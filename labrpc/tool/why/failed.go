@@ -13,7 +13,7 @@ import (
 	"distlabs/labrpc/course"
 	"distlabs/labrpc/result"
 	"distlabs/labrpc/stack"
-	"distlabs/labrpc/tool/testrun"
+	"distlabs/labrpc/tool/testprocess"
 )
 
 // A failedRun is one run of a test that failed.
@@ -28,7 +28,7 @@ var failLine = regexp.MustCompile(`(?m)(?:^ +\S+\.go:\d+: (.*)\n)?^--- FAIL: (Te
 
 // failed returns the runs of a trial that failed, those with the fewest events first. The last one may have
 // ended the process: then its test is over, and the tests after it have not run.
-func (p *Program) failed(t testrun.Tests, r *testrun.Record) (all []failedRun, over string) {
+func (p *Program) failed(t testprocess.Tests, r *testprocess.Record) (all []failedRun, over string) {
 	done := ended(r)
 	for _, result := range r.Results {
 		if result.Failure != nil && !result.Failure.Cause.Ours() {
@@ -63,7 +63,7 @@ func testOf(r *result.Result) string {
 }
 
 // ended returns the tests that have a result.
-func ended(r *testrun.Record) map[string]bool {
+func ended(r *testprocess.Record) map[string]bool {
 	done := make(map[string]bool)
 	for i := range r.Results {
 		done[testOf(&r.Results[i])] = true
@@ -74,7 +74,7 @@ func ended(r *testrun.Record) map[string]bool {
 var runLine = regexp.MustCompile(`(?m)^=== RUN +(Test[^/\s]+)`)
 
 // running returns the test that was running when the process of a trial ended early.
-func running(t *testrun.Tests, r *testrun.Record) string {
+func running(t *testprocess.Tests, r *testprocess.Record) string {
 	if all := runLine.FindAllStringSubmatch(r.Output, -1); all != nil {
 		return all[len(all)-1][1]
 	}
@@ -85,14 +85,14 @@ func running(t *testrun.Tests, r *testrun.Record) string {
 }
 
 // unfinished returns the tests that have not ended, without the one that was running last.
-func unfinished(t *testrun.Tests, r *testrun.Record, last string) []string {
+func unfinished(t *testprocess.Tests, r *testprocess.Record, last string) []string {
 	done := ended(r)
 	return slices.DeleteFunc(slices.Clone(t.Tests), func(test string) bool { return done[test] || test == last })
 }
 
 // death returns why the process of a trial has ended early, or nil.
-func (p *Program) death(r *testrun.Record) *result.Failure {
-	d := r.Death(testrun.Code{Own: p.owns})
+func (p *Program) death(r *testprocess.Record) *result.Failure {
+	d := r.Death(testprocess.Code{Own: p.owns})
 	if d == nil {
 		return nil
 	}

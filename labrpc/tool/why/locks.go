@@ -14,7 +14,7 @@ import (
 	"distlabs/labrpc/source"
 	"distlabs/labrpc/stack"
 	"distlabs/labrpc/tool/leaveout"
-	"distlabs/labrpc/tool/testrun"
+	"distlabs/labrpc/tool/testprocess"
 )
 
 // A lock is a statement that locks or unlocks a mutex.
@@ -126,7 +126,7 @@ func (q *question) races(ctx context.Context) (*Answer, error) {
 	for len(rest) > 0 && q.spent < max(racing, q.whole/2) && time.Now().Before(q.latest) {
 		var tests []string
 		tests, rest = q.engine.batch(rest, raceBatch)
-		t := testrun.Tests{Without: q.without, Tests: tests, Race: true, Limit: time.Until(q.latest)}
+		t := testprocess.Tests{Without: q.without, Tests: tests, Race: true, Limit: time.Until(q.latest)}
 		r, err := q.engine.Runner.Test(ctx, t)
 		q.use(r.Used)
 		if err != nil {
@@ -155,7 +155,7 @@ func (e *Engine) racy(ctx context.Context, test string) (bool, error) {
 	if racy, ok := e.raced.Load(test); ok {
 		return racy.(bool), nil
 	}
-	r, err := e.Runner.Test(ctx, testrun.Tests{Tests: []string{test}, Race: true, Limit: e.slow() * again})
+	r, err := e.Runner.Test(ctx, testprocess.Tests{Tests: []string{test}, Race: true, Limit: e.slow() * again})
 	if err != nil {
 		return false, err
 	}
@@ -165,8 +165,8 @@ func (e *Engine) racy(ctx context.Context, test string) (bool, error) {
 }
 
 // race returns the first data race in the program that a process has reported, or nil.
-func (p *Program) race(r *testrun.Record) *result.Failure {
-	for _, race := range r.Races(testrun.Code{Own: p.owns}) {
+func (p *Program) race(r *testprocess.Record) *result.Failure {
+	for _, race := range r.Races(testprocess.Code{Own: p.owns}) {
 		changes, uses := race.At[0], race.At[1]
 		if !race.Writes[0] {
 			changes, uses = uses, changes
@@ -182,7 +182,7 @@ func (p *Program) race(r *testrun.Record) *result.Failure {
 }
 
 // raceOfLines describes a data race between two lines of the program.
-func (p *Program) raceOfLines(race testrun.Race, variable string) *result.Failure {
+func (p *Program) raceOfLines(race testprocess.Race, variable string) *result.Failure {
 	a, b := race.At[0], race.At[1]
 	f := &result.Failure{
 		Cause: result.Raced,

@@ -8,7 +8,7 @@ import (
 	"distlabs/labrpc/result"
 	"distlabs/labrpc/source"
 	"distlabs/labrpc/stack"
-	"distlabs/labrpc/tool/testrun"
+	"distlabs/labrpc/tool/testprocess"
 )
 
 func TestLines(t *testing.T) {
@@ -54,7 +54,7 @@ func (kv *KV) apply() {
 	serve := frame("distlabs/labrpc.(*Network).serve", "/course/labrpc/server.go")
 	lookup := frame("runtime.mapaccess2", "/go/runtime.go") + frame("runtime.mapaccess1", "/go/runtime.go")
 	race := func(read string) *result.Failure {
-		return p.race(&testrun.Record{Errors: "WARNING: DATA RACE\nRead at 0x1 by goroutine 7:\n" + read +
+		return p.race(&testprocess.Record{Errors: "WARNING: DATA RACE\nRead at 0x1 by goroutine 7:\n" + read +
 			"\nPrevious write at 0x1 by goroutine 8:\n" + apply})
 	}
 	require.NotNil(t, race(apply))

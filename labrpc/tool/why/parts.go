@@ -8,12 +8,12 @@ import (
 
 	"distlabs/labrpc/course"
 	"distlabs/labrpc/simtest"
-	"distlabs/labrpc/tool/testrun"
+	"distlabs/labrpc/tool/testprocess"
 )
 
 // Schedules returns the schedules in the folder of the lab.
 func (l Local) Schedules() (all []simtest.Schedule, err error) {
-	named, err := testrun.Schedules(l.Dir)
+	named, err := testprocess.Schedules(l.Dir)
 	for _, s := range named {
 		all = append(all, s.Schedule)
 	}

@@ -13,7 +13,7 @@ import (
 	"distlabs/labrpc/result"
 	"distlabs/labrpc/simtest"
 	"distlabs/labrpc/stack"
-	"distlabs/labrpc/tool/testrun"
+	"distlabs/labrpc/tool/testprocess"
 )
 
 // A question looks for what goes wrong without some statements.
@@ -246,7 +246,7 @@ func (q *question) run(ctx context.Context, rest []string, seeds []uint64) ([]st
 	hasTime := func() bool { return q.left() > 0 || seeds == nil && !q.answered() }
 	for len(rest) > 0 && time.Now().Before(q.latest) && ctx.Err() == nil && hasTime() {
 		tests, later := q.engine.batch(rest, batch)
-		t := testrun.Tests{
+		t := testprocess.Tests{
 			Without: q.without,
 			Tests:   tests,
 			Seeds:   seeds,
@@ -297,7 +297,7 @@ func (q *question) run(ctx context.Context, rest []string, seeds []uint64) ([]st
 }
 
 // count records the tests that have passed.
-func (q *question) count(r *testrun.Record, usual bool) {
+func (q *question) count(r *testprocess.Record, usual bool) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	q.tried.Tests += len(r.Results)
@@ -412,7 +412,7 @@ func (q *question) shorten(ctx context.Context, p Nodes, test string, run order.
 // confirm runs the test of an answer again. It must pass with the statements, and fail without them.
 func (q *question) confirm(ctx context.Context, a *Answer) (bool, error) {
 	if !a.usual { // otherwise Check has run it
-		f, with, err := q.engine.rerun(ctx, testrun.Tests{}, a)
+		f, with, err := q.engine.rerun(ctx, testprocess.Tests{}, a)
 		q.use(with.Used)
 		if err != nil || f != nil {
 			q.late = q.late || with.Slow
@@ -422,7 +422,7 @@ func (q *question) confirm(ctx context.Context, a *Answer) (bool, error) {
 	endless := a.Failure.Cause == result.Budget
 	var other *result.Failure // goroutines may run in another order, and then the test fails in another way
 	for range confirmations {
-		f, without, err := q.engine.rerun(ctx, testrun.Tests{Without: q.without, Diagram: !endless}, a)
+		f, without, err := q.engine.rerun(ctx, testprocess.Tests{Without: q.without, Diagram: !endless}, a)
 		q.use(without.Used)
 		if err != nil {
 			return false, err

@@ -14,16 +14,16 @@ import (
 	"distlabs/labrpc/result"
 	"distlabs/labrpc/source"
 	"distlabs/labrpc/tool/leaveout"
-	"distlabs/labrpc/tool/testrun"
+	"distlabs/labrpc/tool/testprocess"
 )
 
 // A scripted runner runs tests that take no time.
 type scripted struct {
-	run func(testrun.Tests) result.Result // of a test without some statements
-	all *[]string                         // the tests that have run without statements
+	run func(testprocess.Tests) result.Result // of a test without some statements
+	all *[]string                             // the tests that have run without statements
 }
 
-func (s scripted) Test(_ context.Context, t testrun.Tests) (r testrun.Record, _ error) {
+func (s scripted) Test(_ context.Context, t testprocess.Tests) (r testprocess.Record, _ error) {
 	for _, test := range t.Tests {
 		one := t
 		one.Tests = []string{test}
@@ -44,8 +44,8 @@ func (s scripted) Start(string, []int) Nodes { return withoutSchedules{} }
 
 type withoutSchedules struct{}
 
-func (withoutSchedules) Ask(order.Request) (testrun.Response, error) {
-	return testrun.Response{}, testrun.ErrUnsupported
+func (withoutSchedules) Ask(order.Request) (testprocess.Response, error) {
+	return testprocess.Response{}, testprocess.ErrUnsupported
 }
 
 func (withoutSchedules) Diagram() ([]byte, error) { return nil, errors.New("there is none") }
@@ -62,7 +62,7 @@ func run(a, b bool) {
 `
 
 // guard returns an engine for the program above, and the numbers of its if statement and of the sides a and b.
-func guard(t *testing.T, run func(testrun.Tests) result.Result) (e *Engine, ran *[]string, whole, a, b int) {
+func guard(t *testing.T, run func(testprocess.Tests) result.Result) (e *Engine, ran *[]string, whole, a, b int) {
 	p, err := NewProgram(source.New(map[string][]byte{"lab.go": []byte(guarded)}))
 	require.NoError(t, err)
 	number := func(text string) int {
@@ -80,7 +80,7 @@ func guard(t *testing.T, run func(testrun.Tests) result.Result) (e *Engine, ran 
 
 // The test that fails without a whole condition is the first one that runs without a part of it.
 func TestLeads(t *testing.T) {
-	e, ran, whole, a, b := guard(t, func(t testrun.Tests) (r result.Result) {
+	e, ran, whole, a, b := guard(t, func(t testprocess.Tests) (r result.Result) {
 		if r.Passed = t.Without == nil || t.Tests[0] != "TestC9A"; !r.Passed {
 			r.Failure = &result.Failure{Cause: result.Violation, Rule: "OneVote", Text: "two votes"}
 		}
@@ -106,7 +106,7 @@ func TestLeads(t *testing.T) {
 func TestUnfinished(t *testing.T) {
 	var e *Engine
 	slow := true
-	e, ran, whole, _, _ := guard(t, func(t testrun.Tests) result.Result {
+	e, ran, whole, _, _ := guard(t, func(t testprocess.Tests) result.Result {
 		if slow {
 			time.Sleep(2 * e.Time)
 		}
@@ -138,7 +138,7 @@ func TestUnfinished(t *testing.T) {
 // If a failure does not happen again, the search continues with the other tests.
 func TestFailureHappensOnce(t *testing.T) {
 	failed := make(map[string]bool)
-	e, _, whole, _, _ := guard(t, func(t testrun.Tests) (r result.Result) {
+	e, _, whole, _, _ := guard(t, func(t testprocess.Tests) (r result.Result) {
 		test := t.Tests[0]
 		if r.Passed = t.Without == nil || test == "TestB9A" || test == "TestA9A" && failed[test]; !r.Passed {
 			failed[test] = true
@@ -158,7 +158,7 @@ func TestFailureHappensOnce(t *testing.T) {
 func TestOtherFailure(t *testing.T) {
 	endless := &result.Failure{Cause: result.Budget, Rule: result.RealBudget, Text: "the test has not ended"}
 	runs := 0
-	e, _, whole, _, _ := guard(t, func(t testrun.Tests) (r result.Result) {
+	e, _, whole, _, _ := guard(t, func(t testprocess.Tests) (r result.Result) {
 		if r.Passed = t.Without == nil || t.Tests[0] != "TestB9A"; !r.Passed {
 			r.Failure = &result.Failure{Cause: result.Violation, Rule: "OneVote", Text: "two votes"}
 			runs++
@@ -178,7 +178,7 @@ func TestOtherFailure(t *testing.T) {
 // A test counts as passed only if all of its runs have ended: "no failure was found" requires that all tests
 // have passed.
 func TestStoppedTest(t *testing.T) {
-	var r testrun.Record
+	var r testprocess.Record
 	var q question
 	r.Results = []result.Result{{Test: "TestA9A/one", Passed: true}, {Test: "TestB9A", Passed: true}}
 	r.Output = "=== RUN   TestB9A\n--- PASS: TestB9A (0.00s)\n=== RUN   TestC9A\n--- PASS: TestC9A (0.00s)\n" +
@@ -189,7 +189,7 @@ func TestStoppedTest(t *testing.T) {
 
 // Without a lock, the search is finished when all tests have run with the race detector, too.
 func TestRacesUnfinished(t *testing.T) {
-	e, _, whole, _, _ := guard(t, func(testrun.Tests) result.Result { return result.Result{Passed: true} })
+	e, _, whole, _, _ := guard(t, func(testprocess.Tests) result.Result { return result.Result{Passed: true} })
 	e.raced = new(sync.Map)
 	ask := func(latest time.Time, before Tried) Tried {
 		q := &question{

@@ -6,23 +6,23 @@ import (
 	"time"
 
 	"distlabs/labrpc/order"
-	"distlabs/labrpc/tool/testrun"
+	"distlabs/labrpc/tool/testprocess"
 )
 
 // A Runner runs the tests of a student's program that was compiled with a switch at each statement. [Local] is for
 // the student's own computer. The grader implements another one, which uses the sandbox.
 type Runner interface {
 	// Test runs some tests in one process.
-	Test(context.Context, testrun.Tests) (testrun.Record, error)
+	Test(context.Context, testprocess.Tests) (testprocess.Record, error)
 
 	// Start returns a process that runs schedules with the nodes of a test, without these statements.
 	// The caller must stop it.
 	Start(test string, without []int) Nodes
 }
 
-// Nodes are the nodes of a test, which can follow schedules. A [testrun.Process] implements it.
+// Nodes are the nodes of a test, which can follow schedules. A [testprocess.Process] implements it.
 type Nodes interface {
-	Ask(order.Request) (testrun.Response, error)
+	Ask(order.Request) (testprocess.Response, error)
 	Diagram() ([]byte, error) // returns the diagram of the last run
 	Stop()
 }
@@ -47,11 +47,11 @@ var (
 
 // Start implements [Runner].
 func (l Local) Start(test string, without []int) Nodes {
-	return &testrun.Process{
+	return &testprocess.Process{
 		Test:   test,
 		Binary: l.Binary,
 		Dir:    l.Dir,
-		Env:    []string{testrun.Without(without)},
+		Env:    []string{testprocess.Without(without)},
 		Order:  order.Order{By: order.Experiment, Limits: budget},
 		Limit:  longest * time.Duration(cmp.Or(l.Slow, slow)) / slow,
 	}
@@ -59,16 +59,16 @@ func (l Local) Start(test string, without []int) Nodes {
 
 // Test implements [Runner]. With the whole program, it also records the statements that are reached. This takes
 // time, and orders goroutines.
-func (l Local) Test(ctx context.Context, t testrun.Tests) (testrun.Record, error) {
+func (l Local) Test(ctx context.Context, t testprocess.Tests) (testprocess.Record, error) {
 	t.Reach = t.Without == nil && !t.Race
 	t.By, t.Limits = order.Experiment, cmp.Or(t.Limits, slowBudget)
 	r, err := l.tests().Test(ctx, t)
 	if err != nil {
-		return testrun.Record{}, err
+		return testprocess.Record{}, err
 	}
 	return *r, nil
 }
 
-func (l Local) tests() testrun.Binary {
-	return testrun.Binary{Path: l.Binary, Racy: l.Racy, Dir: l.Dir}
+func (l Local) tests() testprocess.Binary {
+	return testprocess.Binary{Path: l.Binary, Racy: l.Racy, Dir: l.Dir}
 }

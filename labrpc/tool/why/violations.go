@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"distlabs/labrpc/result"
-	"distlabs/labrpc/tool/testrun"
+	"distlabs/labrpc/tool/testprocess"
 )
 
 // Violations are what the public tests report without a statement. The runs continue after a violation, if the
@@ -84,8 +84,8 @@ func (e *Engine) fast(number int, cost time.Duration) []string {
 }
 
 // violate runs tests without a statement, also after violations.
-func (e *Engine) violate(ctx context.Context, without int, tests []string) (testrun.Record, error) {
-	t := testrun.Tests{Tests: tests, Without: []int{without}, All: true, Limits: budget, Limit: violationTime}
+func (e *Engine) violate(ctx context.Context, without int, tests []string) (testprocess.Record, error) {
+	t := testprocess.Tests{Tests: tests, Without: []int{without}, All: true, Limits: budget, Limit: violationTime}
 	r, err := e.Runner.Test(ctx, t)
 	if err == nil && r.Slow && r.Used < busyUse && ctx.Err() == nil {
 		t.Limit = busyTime

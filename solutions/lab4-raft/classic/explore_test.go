@@ -12,7 +12,7 @@ import (
 	"distlabs/labrpc"
 	"distlabs/labrpc/explore"
 	"distlabs/labrpc/order"
-	"distlabs/labrpc/tool/testrun"
+	"distlabs/labrpc/tool/testprocess"
 	raft "distlabs/solutions/lab4-raft/classic"
 )
 
@@ -40,7 +40,7 @@ func TestDecreasingTerms(t *testing.T) {
 func TestDecreasingTermsAreFound(t *testing.T) {
 	binary, err := os.Executable()
 	require.NoError(t, err)
-	p := &testrun.Process{Test: "TestDecreasingTerms", Binary: binary, Dir: "."}
+	p := &testprocess.Process{Test: "TestDecreasingTerms", Binary: binary, Dir: "."}
 	defer p.Stop()
 	found, err := p.Ask(order.Request{Seed: 1, Runs: 1})
 	require.NoError(t, err)
@@ -53,12 +53,12 @@ func TestDecreasingTermsAreFound(t *testing.T) {
 func TestScheduleIsRepeated(t *testing.T) {
 	binary, err := os.Executable()
 	require.NoError(t, err)
-	scripted := &testrun.Process{Test: "TestScriptedServer", Binary: binary, Dir: "."}
+	scripted := &testprocess.Process{Test: "TestScriptedServer", Binary: binary, Dir: "."}
 	defer scripted.Stop()
 	_, err = scripted.Ask(order.Request{Seed: 1, Runs: 1})
-	require.ErrorIs(t, err, testrun.ErrUnsupported)
+	require.ErrorIs(t, err, testprocess.ErrUnsupported)
 
-	p := &testrun.Process{Test: "TestLeaderCrashesAndComesBack", Binary: binary, Dir: "."}
+	p := &testprocess.Process{Test: "TestLeaderCrashesAndComesBack", Binary: binary, Dir: "."}
 	defer p.Stop()
 	const runs = 10
 	leaders := 0

@@ -25,13 +25,13 @@ import (
 	"distlabs/labrpc/order"
 	"distlabs/labrpc/source"
 	"distlabs/labrpc/tool/computer"
-	"distlabs/labrpc/tool/testrun"
+	"distlabs/labrpc/tool/testprocess"
 )
 
 // A Suite is a lab's compiled tests.
 type Suite struct {
 	Lab    lab.Lab
-	Binary testrun.Binary
+	Binary testprocess.Binary
 	Race   bool
 	Tests  []string // in the order of the files
 }
@@ -89,7 +89,7 @@ func (b *Builder) Compile(ctx context.Context, l lab.Lab, o Options) (*Suite, er
 	if err != nil {
 		return nil, err
 	}
-	s := &Suite{Lab: l, Binary: testrun.Binary{Dir: dir}, Race: o.Race}
+	s := &Suite{Lab: l, Binary: testprocess.Binary{Dir: dir}, Race: o.Race}
 	defer computer.Compiling("the tests")()
 	out, err := s.compile(ctx, o, folder)
 	if err != nil {
@@ -109,7 +109,7 @@ func (b *Builder) Compile(ctx context.Context, l lab.Lab, o Options) (*Suite, er
 	if strings.HasSuffix(out, "[no test files]") { // go reports no error in this case
 		return nil, fmt.Errorf("%s has no tests", l.Rel(dir))
 	}
-	listed := testrun.Binary{Path: s.Binary.Path, Dir: dir}
+	listed := testprocess.Binary{Path: s.Binary.Path, Dir: dir}
 	s.Binary.Env = append(s.Binary.Env, precheck.Environment(dir)...)
 	s.Binary.Env = append(s.Binary.Env, order.Order{Floods: true, Processors: course.Processors(s.Race)}.Env()...)
 	if s.Tests, err = listed.List(ctx); err != nil {

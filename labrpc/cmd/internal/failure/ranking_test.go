@@ -16,13 +16,13 @@ import (
 	"distlabs/labrpc/lint"
 	"distlabs/labrpc/result"
 	"distlabs/labrpc/stack"
-	"distlabs/labrpc/tool/testrun"
+	"distlabs/labrpc/tool/testprocess"
 	"distlabs/labrpc/trace"
 )
 
 var (
 	fakeLab   = lab.Lab{Name: "lab1-fake", Root: filepath.FromSlash("/course"), Dir: filepath.FromSlash("/course/lab1-fake")}
-	fakeSuite = &build.Suite{Lab: fakeLab, Binary: testrun.Binary{Dir: fakeLab.Dir}}
+	fakeSuite = &build.Suite{Lab: fakeLab, Binary: testprocess.Binary{Dir: fakeLab.Dir}}
 )
 
 // failed returns the outcome of a test with this failure. A failure without a rule is a panic that ended the
@@ -152,7 +152,7 @@ func TestTooSlowForTheRaceDetector(t *testing.T) {
 		events[i] = trace.Event{ID: int64(i) + 1, Kind: trace.Send, Method: "Torrent.Have", To: 1}
 	}
 	require.NoError(t, trace.Write(&live, trace.Header{Schema: trace.Schema}, events))
-	require.NoError(t, os.WriteFile(filepath.Join(dir, testrun.TraceFile), []byte(live.String()), 0o666))
+	require.NoError(t, os.WriteFile(filepath.Join(dir, testprocess.TraceFile), []byte(live.String()), 0o666))
 	const traffic = "2,000 messages so far, most of them Torrent.Have"
 	const put = " at 0x1 by goroutine 8:\n  course/lab1-fake.Put()\n      /course/lab1-fake/fake.go:14 +0x44\n"
 	const race = "WARNING: DATA RACE\nWrite" + put + "\nPrevious read" + put + "==================\n"
@@ -179,7 +179,7 @@ func TestTooSlowForTheRaceDetector(t *testing.T) {
 	}} {
 		j := run.Job{Suite: fakeSuite, Test: "TestA", Dir: dir}
 		j.PassedBefore = c.again
-		o := j.OutcomeOf(&testrun.Record{Output: "=== RUN   TestA\n", Errors: c.errs, Exit: 2})
+		o := j.OutcomeOf(&testprocess.Record{Output: "=== RUN   TestA\n", Errors: c.errs, Exit: 2})
 		var out strings.Builder
 		term := &terminal.Terminal{Out: &out}
 		o.Print(term, false)

@@ -14,7 +14,7 @@ import (
 	"distlabs/labrpc/internal/screen"
 	"distlabs/labrpc/order"
 	"distlabs/labrpc/result"
-	"distlabs/labrpc/tool/testrun"
+	"distlabs/labrpc/tool/testprocess"
 )
 
 // screenOfTest returns the screen of a failed test, without its heading.
@@ -120,10 +120,10 @@ func screenOfSchedule(f *search.Finding) *screen.Screen {
 	switch {
 	case !f.Repeats():
 		const text = "This happened only once. When replayed with the same messages, the schedule %s."
-		s.Remarks = append(s.Remarks, fmt.Sprintf(text, testrun.Tally{Runs: f.Repeated}))
+		s.Remarks = append(s.Remarks, fmt.Sprintf(text, testprocess.Tally{Runs: f.Repeated}))
 	case f.Failed < f.Repeated:
 		const text = "The same messages don't always cause this failure: the schedule %s."
-		s.Remarks = append(s.Remarks, fmt.Sprintf(text, testrun.Tally{Failed: f.Failed, Runs: f.Repeated}))
+		s.Remarks = append(s.Remarks, fmt.Sprintf(text, testprocess.Tally{Failed: f.Failed, Runs: f.Repeated}))
 	}
 	if f.Diagram != "" {
 		s.Pages = []string{f.Lab.Shown(f.Diagram)}

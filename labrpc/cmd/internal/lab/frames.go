@@ -10,12 +10,12 @@ import (
 	"distlabs/labrpc/internal/project"
 	"distlabs/labrpc/source"
 	"distlabs/labrpc/stack"
-	"distlabs/labrpc/tool/testrun"
+	"distlabs/labrpc/tool/testprocess"
 )
 
 // Owners returns the functions that recognise the student's and the course's frames in a stack.
-func (l Lab) Owners() testrun.Code {
-	return testrun.Code{Own: l.IsStudents, Course: func(f stack.Frame) bool {
+func (l Lab) Owners() testprocess.Code {
+	return testprocess.Code{Own: l.IsStudents, Course: func(f stack.Frame) bool {
 		return l.IsStudents(f) || strings.HasPrefix(filepath.FromSlash(f.File), l.Root+string(filepath.Separator))
 	}}
 }

@@ -19,7 +19,7 @@ import (
 	"distlabs/labrpc/files"
 	"distlabs/labrpc/order"
 	"distlabs/labrpc/result"
-	"distlabs/labrpc/tool/testrun"
+	"distlabs/labrpc/tool/testprocess"
 )
 
 // Options say how to run a test. Most of them come from flags.
@@ -55,7 +55,7 @@ func NewJob(s *build.Suite, command, test string, o Options) Job {
 // Part returns the test's part, or "".
 func (j Job) Part() string { return j.Lab.PartOf(j.Test) }
 
-// OutputFile stores the test's output. It is in the run's folder, next to the files of packages result and testrun.
+// OutputFile stores the test's output. It is in the run's folder, next to the files of packages result and testprocess.
 const OutputFile = "output.txt"
 
 // Run runs the test. It returns an error only if the process cannot be started or its
@@ -67,7 +67,7 @@ func (j Job) Run(ctx context.Context) (*Outcome, error) {
 	if err := os.MkdirAll(j.Dir, 0o777); err != nil {
 		return nil, fmt.Errorf("create the folder for %s: %w", j.Test, err)
 	}
-	t := testrun.Tests{
+	t := testprocess.Tests{
 		Tests:    []string{j.Test},
 		Limit:    j.Limit,
 		RealTime: j.Realtime,
@@ -88,7 +88,7 @@ func (j Job) Run(ctx context.Context) (*Outcome, error) {
 		return nil, err
 	}
 	if r.SeenOnce {
-		os.Remove(filepath.Join(j.Dir, testrun.TraceFile)) // it shows a run that has passed
+		os.Remove(filepath.Join(j.Dir, testprocess.TraceFile)) // it shows a run that has passed
 	}
 	o := &Outcome{Job: j, Record: *r}
 	if err := o.collect(); err != nil {

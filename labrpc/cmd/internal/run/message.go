@@ -8,7 +8,7 @@ import (
 	"distlabs/labrpc/cmd/internal/lab"
 	"distlabs/labrpc/internal/say"
 	"distlabs/labrpc/result"
-	"distlabs/labrpc/tool/testrun"
+	"distlabs/labrpc/tool/testprocess"
 )
 
 // A Message describes a failure, whether the run has recorded it or it was found in the output of the process.
@@ -39,7 +39,7 @@ func RecordedMessage(f *result.Failure) Message {
 }
 
 // DeathMessage returns the message about a process that has ended before its test.
-func DeathMessage(l lab.Lab, dead *testrun.Death) Message {
+func DeathMessage(l lab.Lab, dead *testprocess.Death) Message {
 	m := Message{Rule: dead.Rule, Text: dead.Text, Why: dead.Why}
 	lines := dead.Lines(l.Place)
 	if dead.Why != "" {
@@ -61,7 +61,7 @@ func assertionMessage(printed []string) Message {
 }
 
 // raceMessage returns the message about the first of some data races.
-func raceMessage(l lab.Lab, races []testrun.Race) Message {
+func raceMessage(l lab.Lab, races []testprocess.Race) Message {
 	first := races[0]
 	m := Message{
 		Rule:     result.DataRace,

@@ -10,13 +10,13 @@ import (
 	"distlabs/labrpc/files"
 	"distlabs/labrpc/result"
 	"distlabs/labrpc/stack"
-	"distlabs/labrpc/tool/testrun"
+	"distlabs/labrpc/tool/testprocess"
 )
 
 // An Outcome is the result of one run of one test.
 type Outcome struct {
 	Job Job
-	testrun.Record
+	testprocess.Record
 
 	seed    *uint64          // the seed from the trace, if the run ended without a result; may be nil
 	results []*result.Result // one, or one for each subtest
@@ -40,7 +40,7 @@ type Outcome struct {
 }
 
 // OutcomeOf decides about a process that has left no files.
-func (j Job) OutcomeOf(r *testrun.Record) *Outcome {
+func (j Job) OutcomeOf(r *testprocess.Record) *Outcome {
 	o := &Outcome{Job: j, Record: *r, Best: firstFailed(r)}
 	o.decide()
 	return o
@@ -101,7 +101,7 @@ func (o *Outcome) decide() {
 
 // readTraffic describes what the run did most, or returns "" if there is no trace.
 func (o *Outcome) readTraffic() string {
-	path := filepath.Join(o.Job.Dir, testrun.TraceFile)
+	path := filepath.Join(o.Job.Dir, testprocess.TraceFile)
 	if !files.Exists(path) {
 		path = filepath.Join(o.Job.Dir, result.TraceFile)
 	}
@@ -181,7 +181,7 @@ var printedApart = regexp.MustCompile(`^ *(reproduce:  |trace:      |see:       
 func failureLines(log string) (lines []string) {
 	for line := range strings.Lines(log) {
 		line = strings.TrimRight(line, "\r\n")
-		if testrun.IsTesting(line) || !strings.HasPrefix(line, "    ") {
+		if testprocess.IsTesting(line) || !strings.HasPrefix(line, "    ") {
 			continue
 		}
 		line = strings.TrimPrefix(line, "    ")

@@ -9,16 +9,16 @@ import (
 	"distlabs/labrpc/cmd/internal/handout"
 	"distlabs/labrpc/cmd/internal/lab"
 	"distlabs/labrpc/stack"
-	"distlabs/labrpc/tool/testrun"
+	"distlabs/labrpc/tool/testprocess"
 )
 
 // racesIn returns the data races that a process reported. A race in the student's own tests is the student's too, but
 // races in the program come first, because they cost points.
-func racesIn(l lab.Lab, r *testrun.Record) []testrun.Race {
+func racesIn(l lab.Lab, r *testprocess.Record) []testprocess.Race {
 	code := l.Owners()
 	code.Own = func(f stack.Frame) bool { return l.IsStudents(f) || isInOwnTest(f) }
 	races := r.Races(code)
-	slices.SortStableFunc(races, func(a, b testrun.Race) int {
+	slices.SortStableFunc(races, func(a, b testprocess.Race) int {
 		return cmp.Compare(accessesInOwnTests(a), accessesInOwnTests(b))
 	})
 	return races
@@ -29,7 +29,7 @@ func isInOwnTest(f stack.Frame) bool {
 	return filepath.Base(f.File) == "own_test.go" || strings.HasPrefix(f.Name(), "TestOwn")
 }
 
-func accessesInOwnTests(r testrun.Race) (n int) {
+func accessesInOwnTests(r testprocess.Race) (n int) {
 	for _, f := range r.At {
 		if isInOwnTest(f) {
 			n++

@@ -11,14 +11,14 @@ import (
 	"distlabs/labrpc/files"
 	"distlabs/labrpc/order"
 	"distlabs/labrpc/result"
-	"distlabs/labrpc/tool/testrun"
+	"distlabs/labrpc/tool/testprocess"
 )
 
 // A Series is the runs of a job's test with consecutive seeds, in one process.
 type Series struct {
 	Job   Job
 	Seeds []uint64
-	*testrun.Record
+	*testprocess.Record
 }
 
 // RunSeries runs the test with count seeds, until one run fails. It writes no files, so pass a failure to [Job.Repeat].
@@ -27,7 +27,7 @@ func (j Job) RunSeries(ctx context.Context, first uint64, count int) (s Series, 
 	for n := range uint64(count) {
 		s.Seeds = append(s.Seeds, first+n)
 	}
-	tests := testrun.Tests{Tests: []string{j.Test}, Limit: j.Limit, First: true, Diagram: true}
+	tests := testprocess.Tests{Tests: []string{j.Test}, Limit: j.Limit, First: true, Diagram: true}
 	tests.Order = order.Order{Seeds: s.Seeds, Pauses: j.Pauses, Long: true}
 	s.Record, err = j.Binary.Test(ctx, tests)
 	return s, err
@@ -39,14 +39,14 @@ func (j Job) RunSeries(ctx context.Context, first uint64, count int) (s Series, 
 // The run is repeated in processes of its own, which write its files. If it does not fail
 // again, the result describes the failure that was seen. The result is nil only if the program may be correct: the
 // process was too slow, or the fault is the course's.
-func (j Job) Repeat(ctx context.Context, seen *testrun.Record, seeds []uint64) (*Outcome, error) {
+func (j Job) Repeat(ctx context.Context, seen *testprocess.Record, seeds []uint64) (*Outcome, error) {
 	j.Live = true
-	times := testrun.UsualTimes
+	times := testprocess.UsualTimes
 	if seen.Slow {
 		times = 1
 	}
 	suspects := suspectsOf(seen, seeds)
-	var tally testrun.Tally
+	var tally testprocess.Tally
 	for _, seed := range suspects {
 		j.Seed = &seed
 		failed, t, err := j.runRepeatedly(ctx, times)
@@ -76,7 +76,7 @@ func (j Job) Repeat(ctx context.Context, seen *testrun.Record, seeds []uint64) (
 }
 
 // suspectsOf returns the seeds of the runs that may have ended a process, the most probable one first.
-func suspectsOf(seen *testrun.Record, seeds []uint64) []uint64 {
+func suspectsOf(seen *testprocess.Record, seeds []uint64) []uint64 {
 	if failed := firstFailed(seen); failed != nil {
 		return []uint64{failed.Seed}
 	}
@@ -92,7 +92,7 @@ func suspectsOf(seen *testrun.Record, seeds []uint64) []uint64 {
 }
 
 // firstFailed returns the first result of a process that has not passed, or nil.
-func firstFailed(r *testrun.Record) *result.Result {
+func firstFailed(r *testprocess.Record) *result.Result {
 	if i := slices.IndexFunc(r.Results, func(r result.Result) bool { return !r.Passed }); i >= 0 {
 		return &r.Results[i]
 	}
@@ -101,31 +101,31 @@ func firstFailed(r *testrun.Record) *result.Result {
 
 // runRepeatedly runs the job at most a number of times, and returns the first run that has failed, or nil. That run's
 // files remain in the job's folder.
-func (j Job) runRepeatedly(ctx context.Context, times int) (failed *Outcome, tally testrun.Tally, err error) {
+func (j Job) runRepeatedly(ctx context.Context, times int) (failed *Outcome, tally testprocess.Tally, err error) {
 	further := j
 	further.Dir += "-again"
 	defer os.RemoveAll(further.Dir) // an error only wastes space
-	tally, err = testrun.Repetition[*Outcome]{
+	tally, err = testprocess.Repetition[*Outcome]{
 		Times:  times,
-		Enough: testrun.UsualEnough,
+		Enough: testprocess.UsualEnough,
 		Run: func(ctx context.Context, _ int) (*Outcome, error) {
 			if failed != nil {
 				return further.Run(ctx)
 			}
 			return j.Run(ctx)
 		},
-		Judge: func(o *Outcome) testrun.Judgement {
+		Judge: func(o *Outcome) testprocess.Judgement {
 			if o.Passed {
-				return testrun.Passed
+				return testprocess.Passed
 			}
 			if failed == nil {
 				failed = o
 				o.KeepLive()
 			}
 			if o.Stuck() || o.Failure().Cause.Ours() {
-				return testrun.FailedSlowly
+				return testprocess.FailedSlowly
 			}
-			return testrun.Failed
+			return testprocess.Failed
 		},
 	}.Do(ctx)
 	return failed, tally, err
@@ -133,7 +133,7 @@ func (j Job) runRepeatedly(ctx context.Context, times int) (failed *Outcome, tal
 
 // asSeen returns the failure in the record of a process, and replaces the job's files by this failure's files. It
 // returns nil if a busy machine or the course may have caused it.
-func (j Job) asSeen(seen *testrun.Record) (*Outcome, error) {
+func (j Job) asSeen(seen *testprocess.Record) (*Outcome, error) {
 	if err := files.RemoveAll(j.Dir); err != nil {
 		return nil, err
 	}

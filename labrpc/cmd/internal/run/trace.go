@@ -12,7 +12,7 @@ import (
 
 	"distlabs/labrpc/files"
 	"distlabs/labrpc/result"
-	"distlabs/labrpc/tool/testrun"
+	"distlabs/labrpc/tool/testprocess"
 	"distlabs/labrpc/trace"
 )
 
@@ -23,7 +23,7 @@ const maxDrawnBytes = 16 << 20
 // KeepLive handles the trace that was written while the run happened. If the run has no
 // other one, for example after a panic, it becomes the trace of the run, with a diagram.
 func (o *Outcome) KeepLive() {
-	live := filepath.Join(o.Job.Dir, testrun.TraceFile)
+	live := filepath.Join(o.Job.Dir, testprocess.TraceFile)
 	kept := filepath.Join(o.Job.Dir, result.TraceFile)
 	if !files.Exists(live) {
 		return

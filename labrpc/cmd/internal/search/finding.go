@@ -9,7 +9,7 @@ import (
 	"distlabs/labrpc/order"
 	"distlabs/labrpc/result"
 	"distlabs/labrpc/simtest"
-	"distlabs/labrpc/tool/testrun"
+	"distlabs/labrpc/tool/testprocess"
 )
 
 // A Finding is a schedule that fails, after it has been shortened.
@@ -17,7 +17,7 @@ type Finding struct {
 	Lab  lab.Lab
 	name string // "" for a random schedule
 	Test string // the test whose nodes it uses
-	testrun.Response
+	testprocess.Response
 	Last    string // the step in which it has panicked, or ""
 	Saved   bool   // the schedule has been written to [Finding.Folder]
 	Diagram string // the path; "" if the program panics before the first step
@@ -40,7 +40,7 @@ func (f *Finding) ranTooLong() bool {
 }
 
 // complete adds the story of a run that has panicked, and writes the files of a schedule that has failed again.
-func (f *Finding) complete(p *testrun.Process) error {
+func (f *Finding) complete(p *testprocess.Process) error {
 	if !f.Repeats() {
 		return nil
 	}

@@ -17,7 +17,7 @@ import (
 	"distlabs/labrpc/cmd/internal/run"
 	"distlabs/labrpc/cmd/internal/terminal"
 	"distlabs/labrpc/internal/tried"
-	"distlabs/labrpc/tool/testrun"
+	"distlabs/labrpc/tool/testprocess"
 )
 
 // A Plan says where to search, and for how long.
@@ -60,7 +60,7 @@ func (p Plan) Schedules(ctx context.Context) (none Result, err error) {
 		defer counts.Close()
 		counted.Binary.Env = append(slices.Clone(counted.Binary.Env), tried.Variable+"="+counts.Name())
 	}
-	start := func(test string) *testrun.Process { return newProcess(&counted, test) }
+	start := func(test string) *testprocess.Process { return newProcess(&counted, test) }
 	h := &randomSearch{plan: p, tests: p.Tests, start: start}
 	f, err := p.follow(ctx, start)
 	if err != nil {

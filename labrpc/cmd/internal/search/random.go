@@ -9,7 +9,7 @@ import (
 
 	"distlabs/labrpc/order"
 	"distlabs/labrpc/result"
-	"distlabs/labrpc/tool/testrun"
+	"distlabs/labrpc/tool/testprocess"
 )
 
 // A randomSearch runs random schedules with the nodes of several tests, as many at the same time as
@@ -18,7 +18,7 @@ import (
 type randomSearch struct {
 	plan  Plan
 	tests []string // the tests whose nodes take turns
-	start func(test string) *testrun.Process
+	start func(test string) *testprocess.Process
 	began time.Time
 	ctx   context.Context // ends the search early
 
@@ -33,7 +33,7 @@ type randomSearch struct {
 
 // A failing is a schedule that has failed, before it is shortened.
 type failing struct {
-	testrun.Response
+	testprocess.Response
 	test      string
 	batch     int
 	inTestRun bool // the test itself has failed, with pauses
@@ -43,7 +43,7 @@ type failing struct {
 }
 
 // failingIn returns the run of the last response of a process.
-func failingIn(p *testrun.Process, a testrun.Response) *failing {
+func failingIn(p *testprocess.Process, a testprocess.Response) *failing {
 	f := &failing{Response: a, test: p.Test, files: shortFilesOf(p, a.Failure)}
 	if a.Failure != nil {
 		f.diagram, _ = p.Diagram() // the failure counts also without it
@@ -52,8 +52,8 @@ func failingIn(p *testrun.Process, a testrun.Response) *failing {
 }
 
 // record returns the run as the record of a process of tests.
-func (f *failing) record() *testrun.Record {
-	r := &testrun.Record{Exit: 1, Errors: f.Crash, Diagram: f.diagram}
+func (f *failing) record() *testprocess.Record {
+	r := &testprocess.Record{Exit: 1, Errors: f.Crash, Diagram: f.diagram}
 	if f.Failure != nil {
 		r.Results = []result.Result{{Test: f.test, Seed: f.Seed, Failure: f.Failure}}
 	}
@@ -76,7 +76,7 @@ func (s *randomSearch) find(ctx context.Context) error {
 		s.ctx = ctx
 		s.states = make(map[string]map[uint64]bool)
 		var err error
-		if s.tests, err = testrun.Turns(s.tests, s.start); ctx.Err() != nil {
+		if s.tests, err = testprocess.Turns(s.tests, s.start); ctx.Err() != nil {
 			return nil // Ctrl-C also ends the processes of the tests
 		} else if err != nil {
 			return err
@@ -97,7 +97,7 @@ func (s *randomSearch) find(ctx context.Context) error {
 				if !ok {
 					return
 				}
-				test, q := testrun.TurnOf(number, s.tests, s.plan.Seed)
+				test, q := testprocess.TurnOf(number, s.tests, s.plan.Seed)
 				if p.Test != test {
 					p.Stop()
 					p = s.start(test)
@@ -130,7 +130,7 @@ func (s *randomSearch) over(number int) bool {
 func (s *randomSearch) left() time.Duration { return s.plan.Limit - time.Since(s.began) }
 
 // run runs a batch.
-func (s *randomSearch) run(p *testrun.Process, number int, q order.Request) {
+func (s *randomSearch) run(p *testprocess.Process, number int, q order.Request) {
 	for q.Runs > 0 {
 		q.Limit = min(maxRequestTime, s.left())
 		a, err := p.Ask(q)
@@ -146,7 +146,7 @@ func (s *randomSearch) run(p *testrun.Process, number int, q order.Request) {
 }
 
 // record records the answer for a part of a batch, and reports whether the batch must go on.
-func (s *randomSearch) record(p *testrun.Process, number int, a testrun.Response, err error, inTestRun bool) bool {
+func (s *randomSearch) record(p *testprocess.Process, number int, a testprocess.Response, err error, inTestRun bool) bool {
 	test := p.Test
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -15,7 +15,7 @@ import (
 	"distlabs/labrpc/explore"
 	"distlabs/labrpc/order"
 	"distlabs/labrpc/simtest"
-	"distlabs/labrpc/tool/testrun"
+	"distlabs/labrpc/tool/testprocess"
 	"distlabs/labrpc/trace"
 )
 
@@ -78,17 +78,17 @@ func TestThreeAfterAll(t *testing.T) { count(t, 3, 3) }
 func TestThreeNodes(t *testing.T) { countWith(t, 3, anyNumber, 0) }
 
 // processFor returns a process of this binary, which ends with the test.
-func processFor(t *testing.T, test string) *testrun.Process {
+func processFor(t *testing.T, test string) *testprocess.Process {
 	binary, err := os.Executable()
 	require.NoError(t, err)
-	p := &testrun.Process{Test: test, Binary: binary, Dir: t.TempDir()}
+	p := &testprocess.Process{Test: test, Binary: binary, Dir: t.TempDir()}
 	t.Cleanup(p.Stop)
 	return p
 }
 
 func TestTurns(t *testing.T) {
-	start := func(test string) *testrun.Process { return processFor(t, test) }
-	turns, err := testrun.Turns([]string{"TestThreeNodes", "TestLimit", "TestAnyRequests"}, start)
+	start := func(test string) *testprocess.Process { return processFor(t, test) }
+	turns, err := testprocess.Turns([]string{"TestThreeNodes", "TestLimit", "TestAnyRequests"}, start)
 	require.NoError(t, err)
 	require.Equal(t, []string{"TestAnyRequests", "TestAnyRequests", "TestAnyRequests", "TestThreeNodes"}, turns)
 }
@@ -180,7 +180,7 @@ func TestProcessOfShorteningEnds(t *testing.T) {
 	p := processFor(t, "TestThreeRequests")
 	found, err := p.Ask(order.Request{Seed: 1, Runs: 100})
 	require.NoError(t, err)
-	s := &randomSearch{found: &failing{Response: found, test: p.Test}, start: func(string) *testrun.Process { return p }}
+	s := &randomSearch{found: &failing{Response: found, test: p.Test}, start: func(string) *testprocess.Process { return p }}
 	f, err := s.shorten(lab.Lab{Out: t.TempDir()})
 	require.NoError(t, err)
 	require.True(t, f.Repeats())
@@ -191,8 +191,8 @@ func TestProcessOfShorteningEnds(t *testing.T) {
 // Ctrl-C also ends the processes of the tests. This is no error.
 func TestSearchIsInterrupted(t *testing.T) {
 	s := &randomSearch{plan: Plan{Limit: time.Minute}, tests: []string{"TestA0A", "TestB0B"}}
-	s.start = func(test string) *testrun.Process {
-		return &testrun.Process{Test: test, Binary: filepath.Join(t.TempDir(), "none")}
+	s.start = func(test string) *testprocess.Process {
+		return &testprocess.Process{Test: test, Binary: filepath.Join(t.TempDir(), "none")}
 	}
 	require.Error(t, s.find(t.Context()))
 	s.states = nil

@@ -8,16 +8,16 @@ import (
 
 	"distlabs/labrpc/cmd/internal/lab"
 	"distlabs/labrpc/order"
-	"distlabs/labrpc/tool/testrun"
+	"distlabs/labrpc/tool/testprocess"
 )
 
 // seedsPerSchedule is the number of seeds with which a schedule of the lab is run.
 const seedsPerSchedule = 3
 
 // follow runs the schedules of the lab, and returns the first that fails, or nil.
-func (p Plan) follow(ctx context.Context, start func(test string) *testrun.Process) (*Finding, error) {
+func (p Plan) follow(ctx context.Context, start func(test string) *testprocess.Process) (*Finding, error) {
 	l := p.Suite.Lab
-	schedules, err := testrun.Schedules(l.Dir)
+	schedules, err := testprocess.Schedules(l.Dir)
 	if err != nil {
 		return nil, fmt.Errorf("read the schedules for %s: %w", l.Name, err)
 	}
@@ -47,7 +47,7 @@ func (p Plan) follow(ctx context.Context, start func(test string) *testrun.Proce
 
 // violation runs a schedule, and returns a short run that fails in the same way, or nil. The program may
 // not follow the schedule. A failure that does not happen again is returned only if no other seed has one that does.
-func violation(l lab.Lab, schedule testrun.Named, p *testrun.Process) (seenOnce *Finding, err error) {
+func violation(l lab.Lab, schedule testprocess.Named, p *testprocess.Process) (seenOnce *Finding, err error) {
 	defer p.Stop()
 	for n := range uint64(seedsPerSchedule) {
 		a, err := p.Ask(order.Request{Seed: schedule.Seed + n, Steps: schedule.Steps})

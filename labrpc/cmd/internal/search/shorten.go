@@ -14,7 +14,7 @@ import (
 	"distlabs/labrpc/explore"
 	"distlabs/labrpc/order"
 	"distlabs/labrpc/result"
-	"distlabs/labrpc/tool/testrun"
+	"distlabs/labrpc/tool/testprocess"
 )
 
 // shorten shortens the schedule that was found.
@@ -26,7 +26,7 @@ func (s *randomSearch) shorten(l lab.Lab) (*Finding, error) {
 }
 
 // shortened shortens a schedule that has failed. If it does not fail again, the finding describes the original run.
-func (first *failing) shortened(l lab.Lab, p *testrun.Process) *Finding {
+func (first *failing) shortened(l lab.Lab, p *testprocess.Process) *Finding {
 	f := &Finding{Lab: l, Test: first.test, Response: shorten(p, first.Response), first: first}
 	if repeated := f.Repeated; !f.Repeats() {
 		f.Response = first.Response
@@ -41,7 +41,7 @@ const (
 )
 
 // shorten shortens a schedule that fails.
-func shorten(p *testrun.Process, a testrun.Response) testrun.Response {
+func shorten(p *testprocess.Process, a testprocess.Response) testprocess.Response {
 	if a.Crash == "" {
 		short, err := p.Ask(order.Request{
 			Seed:   a.Seed,
@@ -58,7 +58,7 @@ func shorten(p *testrun.Process, a testrun.Response) testrun.Response {
 	}
 	began, seed := time.Now(), a.Seed
 	for range crashCandidates {
-		b, err := p.Ask(order.Request{Seed: seed + 1, Runs: testrun.Turn, Limit: maxRequestTime})
+		b, err := p.Ask(order.Request{Seed: seed + 1, Runs: testprocess.Turn, Limit: maxRequestTime})
 		if err != nil || time.Since(began) > maxShortening/4 {
 			break
 		}
@@ -139,8 +139,8 @@ func ShortRun(o *run.Outcome, hasStubs bool) *order.Reply {
 const shortPrefix = "short-"
 
 // newProcess returns a process that runs schedules with a test's nodes. It creates and removes its own folder.
-func newProcess(s *build.Suite, test string) *testrun.Process {
-	return &testrun.Process{
+func newProcess(s *build.Suite, test string) *testprocess.Process {
+	return &testprocess.Process{
 		Lab:    s.Lab.Name,
 		Test:   test,
 		Binary: s.Binary.Path,
@@ -154,7 +154,7 @@ func newProcess(s *build.Suite, test string) *testrun.Process {
 type shortFiles map[string][]byte
 
 // shortFilesOf reads the files of the last run of a process, which has ended with the failure f. f may be nil.
-func shortFilesOf(p *testrun.Process, f *result.Failure) shortFiles {
+func shortFilesOf(p *testprocess.Process, f *result.Failure) shortFiles {
 	if f == nil {
 		return nil
 	}

@@ -1,4 +1,4 @@
-package testrun_test
+package testprocess_test
 
 import (
 	"fmt"
@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"distlabs/labrpc/simtest"
-	"distlabs/labrpc/tool/testrun"
+	"distlabs/labrpc/tool/testprocess"
 )
 
 // leak leaves so many goroutines that a process makes only three runs. A run fails with seed 4.
@@ -44,7 +44,7 @@ func TestSkippedRunsAreMade(t *testing.T) {
 		{seeds: []uint64{1, 2, 4, 5}, first: true, want: []string{"A1", "A2", "A4", "B1"}, exit: 1},
 	} {
 		tests := []string{"TestChildLeaksA", "TestChildLeaksB"}
-		r, err := here(t).Test(t.Context(), testrun.Tests{Tests: tests, Seeds: c.seeds, First: c.first, Limit: time.Minute})
+		r, err := here(t).Test(t.Context(), testprocess.Tests{Tests: tests, Seeds: c.seeds, First: c.first, Limit: time.Minute})
 		require.NoError(t, err)
 		var runs []string
 		for _, result := range r.Results {

@@ -1,4 +1,4 @@
-package testrun_test
+package testprocess_test
 
 import (
 	"fmt"
@@ -12,24 +12,24 @@ import (
 	"distlabs/labrpc/simtest"
 	"distlabs/labrpc/stack"
 	"distlabs/labrpc/switches"
-	"distlabs/labrpc/tool/testrun"
+	"distlabs/labrpc/tool/testprocess"
 )
 
 // here returns the binary of these tests.
-func here(t *testing.T) testrun.Binary {
+func here(t *testing.T) testprocess.Binary {
 	path, err := os.Executable()
 	require.NoError(t, err)
-	return testrun.Binary{Path: path}
+	return testprocess.Binary{Path: path}
 }
 
 // A process for which no time is left does not start.
 func TestNoTimeLeft(t *testing.T) {
 	for _, limit := range []time.Duration{-time.Second, 0, 1} {
-		tests := testrun.Tests{Tests: []string{"TestThatIsSkipped"}, Limit: limit, Reach: true}
+		tests := testprocess.Tests{Tests: []string{"TestThatIsSkipped"}, Limit: limit, Reach: true}
 		r, err := here(t).Test(t.Context(), tests)
 		require.NoError(t, err)
 		require.True(t, r.Slow)
-		require.Equal(t, stack.Timeout, r.Death(testrun.Code{}).Rule)
+		require.Equal(t, stack.Timeout, r.Death(testprocess.Code{}).Rule)
 	}
 }
 
@@ -55,7 +55,7 @@ func TestChild(t *testing.T) {
 	}
 }
 
-func runChild(t *testing.T, what string, tests testrun.Tests) (*testrun.Record, error) {
+func runChild(t *testing.T, what string, tests testprocess.Tests) (*testprocess.Record, error) {
 	t.Setenv(child, what)
 	tests.Tests, tests.Limit = []string{"TestChild"}, time.Minute
 	return here(t).Test(t.Context(), tests)
@@ -63,7 +63,7 @@ func runChild(t *testing.T, what string, tests testrun.Tests) (*testrun.Record, 
 
 // Callers show the diagram beside the first failure, although later subtests have failed too.
 func TestTheDiagramIsThatOfTheFirstFailure(t *testing.T) {
-	r, err := runChild(t, "fails", testrun.Tests{Diagram: true, Seeds: []uint64{2, 1, 3}})
+	r, err := runChild(t, "fails", testprocess.Tests{Diagram: true, Seeds: []uint64{2, 1, 3}})
 	require.NoError(t, err)
 	require.Equal(t, "subtest m", r.Results[0].Failure.Text)
 	require.Contains(t, string(r.Diagram), "subtest m")
@@ -73,21 +73,21 @@ func TestTheDiagramIsThatOfTheFirstFailure(t *testing.T) {
 
 // The beginning and the end of a long output remain.
 func TestLongOutput(t *testing.T) {
-	r, err := runChild(t, "prints", testrun.Tests{})
+	r, err := runChild(t, "prints", testprocess.Tests{})
 	require.NoError(t, err)
 	require.Less(t, len(r.Output), 4<<20)
 	require.Regexp(t, `^=== RUN   TestChild\nxxx`, r.Output)
 	require.Contains(t, r.Output, " bytes omitted ")
 	require.Regexp(t, `\nthe end\n--- PASS: TestChild .*\nPASS\n$`, r.Output)
-	require.Nil(t, r.Death(testrun.Code{}))
+	require.Nil(t, r.Death(testprocess.Code{}))
 }
 
 // If it is unknown which statements the tests have reached, this is an error, and not the answer that they have
 // reached none.
 func TestUnknownStatements(t *testing.T) {
-	_, err := runChild(t, "loses", testrun.Tests{Reach: true})
+	_, err := runChild(t, "loses", testprocess.Tests{Reach: true})
 	require.ErrorIs(t, err, os.ErrNotExist)
-	r, err := runChild(t, "", testrun.Tests{Reach: true})
+	r, err := runChild(t, "", testprocess.Tests{Reach: true})
 	require.NoError(t, err)
 	require.Empty(t, r.Reached)
 }

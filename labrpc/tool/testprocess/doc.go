@@ -1,7 +1,7 @@
-// Package testrun starts the compiled tests of a lab, and reports how they ended.
+// Package testprocess starts the compiled tests of a lab, and reports how they ended.
 //
-//	b := testrun.Binary{Path: "lab4-raft.test", Dir: "lab4-raft"}
-//	r, err := b.Test(ctx, testrun.Tests{Tests: []string{"TestElection4A"}, Limit: time.Minute})
+//	b := testprocess.Binary{Path: "lab4-raft.test", Dir: "lab4-raft"}
+//	r, err := b.Test(ctx, testprocess.Tests{Tests: []string{"TestElection4A"}, Limit: time.Minute})
 //	if d := r.Death(code); d != nil {
 //		fmt.Println(d.Rule, d.Text) // for example a panic
 //	}
@@ -11,4 +11,4 @@
 //
 // This package prints nothing. Package screen lays out a failure, and package stack words the messages about processes
 // that end early.
-package testrun
+package testprocess

@@ -1,4 +1,4 @@
-package testrun_test
+package testprocess_test
 
 import (
 	"bytes"
@@ -17,7 +17,7 @@ import (
 	"distlabs/labrpc/order"
 	"distlabs/labrpc/simtest"
 	"distlabs/labrpc/stack"
-	"distlabs/labrpc/tool/testrun"
+	"distlabs/labrpc/tool/testprocess"
 )
 
 // TestThatIsSkipped runs in the process that the next test starts.
@@ -28,10 +28,10 @@ func TestThatIsSkipped(t *testing.T) { t.Skip("it has no nodes") }
 func TestSkippedTestIsUnsupported(t *testing.T) {
 	binary, err := os.Executable()
 	require.NoError(t, err)
-	p := &testrun.Process{Test: "TestThatIsSkipped", Binary: binary}
+	p := &testprocess.Process{Test: "TestThatIsSkipped", Binary: binary}
 	defer p.Stop()
 	_, err = p.Ask(order.Request{Steps: []explore.Step{{Kind: explore.Act, Arg: strings.Repeat("x", 1<<20)}}})
-	require.ErrorIs(t, err, testrun.ErrUnsupported)
+	require.ErrorIs(t, err, testprocess.ErrUnsupported)
 }
 
 // TestWithNodes is for the next test. Each subtest has another number of nodes.
@@ -52,7 +52,7 @@ func TestSubtest(t *testing.T) {
 	binary, err := os.Executable()
 	require.NoError(t, err)
 	for name, nodes := range map[string]int{"not_lost": 1, "lost": 2, "lost_(twice)": 3} {
-		p := &testrun.Process{Test: "TestWithNodes/" + name, Binary: binary}
+		p := &testprocess.Process{Test: "TestWithNodes/" + name, Binary: binary}
 		defer p.Stop()
 		a, err := p.Ask(order.Request{})
 		require.NoError(t, err)
@@ -78,7 +78,7 @@ func TestStop(t *testing.T) {
 	binary, err := os.Executable()
 	require.NoError(t, err)
 	path := filepath.Join(t.TempDir(), "began")
-	p := &testrun.Process{Test: "TestThatHangs", Binary: binary, Env: []string{began + "=" + path}}
+	p := &testprocess.Process{Test: "TestThatHangs", Binary: binary, Env: []string{began + "=" + path}}
 	failed := make(chan error)
 	go func() {
 		_, err := p.Ask(order.Request{})
@@ -95,7 +95,7 @@ func TestStop(t *testing.T) {
 
 // A limit that ends the process while it replies, or when it has ended, does no harm.
 func TestNoTimeForRequest(t *testing.T) {
-	p := &testrun.Process{Test: "TestThatExits", Binary: here(t).Path}
+	p := &testprocess.Process{Test: "TestThatExits", Binary: here(t).Path}
 	defer p.Stop()
 	for n := range 40 {
 		p.Limit = time.Duration(1 + n*n*int(20*time.Microsecond)) // up to 32 ms
@@ -129,7 +129,7 @@ func TestThatExits(t *testing.T) {
 // A program that calls os.Exit or log.Fatal is a result, and not an error of the command.
 func TestExit(t *testing.T) {
 	for _, status := range []string{"1", "3"} {
-		p := &testrun.Process{Test: "TestThatExits", Binary: here(t).Path, Env: []string{ends + "=" + status}}
+		p := &testprocess.Process{Test: "TestThatExits", Binary: here(t).Path, Env: []string{ends + "=" + status}}
 		defer p.Stop()
 		for _, q := range []order.Request{{}, {Runs: 2}} {
 			a, err := p.Ask(q)
@@ -144,8 +144,8 @@ func TestExit(t *testing.T) {
 // A sandbox has a process for each request.
 func TestProcessForEachRequest(t *testing.T) {
 	binary, status := here(t).Path, ""
-	p := &testrun.Process{Test: "TestThatExits", Files: filepath.Join(t.TempDir(), "files")}
-	p.Run = func(request []byte, files string) (*testrun.Record, error) {
+	p := &testprocess.Process{Test: "TestThatExits", Files: filepath.Join(t.TempDir(), "files")}
+	p.Run = func(request []byte, files string) (*testprocess.Record, error) {
 		cmd := exec.Command(binary, "-test.run", "^TestThatExits$", "-test.paniconexit0", "-sim.serve")
 		cmd.Env, cmd.Stdin = append(os.Environ(), ends+"="+status), bytes.NewReader(request)
 		var errs strings.Builder
@@ -154,7 +154,7 @@ func TestProcessForEachRequest(t *testing.T) {
 		if exit := new(exec.ExitError); errors.As(err, &exit) {
 			err = nil
 		}
-		return &testrun.Record{
+		return &testprocess.Record{
 			Output: "{no reply}\n" + string(out),
 			Errors: errs.String(),
 			Exit:   cmd.ProcessState.ExitCode(),
