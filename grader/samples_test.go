@@ -184,7 +184,7 @@ func TestCostlyAServiceOnABadRaft(t *testing.T) {
 	require.Equal(t, marks.Own, grade.Base)
 	require.Regexp(t, `^lab4-raft/election\.go:\d+:\d+: .*termOfLast undefined`, grade.Rejection.Lines[0])
 	require.Equal(t, marks.Reference, grade.Other.Base)
-	require.Equal(t, test.Points, grade.Other.Points)
+	require.Equal(t, float64(test.Points), grade.Other.Points)
 }
 
 // A class gets its pages: questions for the reference and for the part of a program that compiles, and the reason why

@@ -76,7 +76,7 @@ func TestCostlyAutograderGradesASubmission(t *testing.T) {
 			worth += test.MaxScore
 		}
 	}
-	require.Equal(t, worth, result.Score)
+	require.Equal(t, float64(worth), result.Score)
 	source, err := courseNow(course)
 	require.NoError(t, err)
 	require.Contains(t, result.Output, "test framework "+source.Version(), "the version in the .zip")

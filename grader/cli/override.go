@@ -215,7 +215,7 @@ func (o *overrideCommand) printEffectOnOne(g *marks.Grade, test marks.Test, was 
 	if was.hasRace { // the override cancels the race, so fewer points can give a higher total
 		before += ", with a data race"
 	}
-	line := fmt.Sprintf("%s: %s earns %d of %d points (was %s); total %d %s (was %d)",
+	line := fmt.Sprintf("%s: %s earns %d of %d points (was %s); total %g %s (was %g)",
 		format.Plain(record.NameOf(g)), o.Test, now.earned, test.Points, before,
 		now.total, format.Plural(now.total, "point"), was.total)
 	isOverridden := func(t marks.TestScore) bool { return t.Test == o.Test }
@@ -271,8 +271,9 @@ func (o *overrideCommand) decideZeros(stored *grading.Stored) error {
 
 // affectedPoints holds the numbers that an override can change: the test's points and the submission's total.
 type affectedPoints struct {
-	earned, total int
-	hasRace       bool // the test's data race costs points
+	earned  int
+	total   float64
+	hasRace bool // the test's data race costs points
 }
 
 func affectedPointsOf(g *marks.Grade, test string) affectedPoints {

@@ -40,7 +40,7 @@ func (o *overrideCommand) returnRaces(stored *grading.Stored, grade *marks.Grade
 		return nil
 	}
 	part := grade.RacePart(o.Test)
-	fmt.Printf("%s: data races now cost %s in part %s; total %s (was %d)\n", format.Plain(record.NameOf(grade)),
+	fmt.Printf("%s: data races now cost %s in part %s; total %s (was %g)\n", format.Plain(record.NameOf(grade)),
 		format.Counted(part.RaceCost, "point"), part.Name, format.Counted(grade.Points, "point"), was[0].total)
 	printLines(briefing.News(grade))
 	return nil

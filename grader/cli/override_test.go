@@ -28,7 +28,7 @@ func TestOverrideOfNamesakes(t *testing.T) {
 	first.Student, second.Student = second.Student, first.Student
 	record.ApplyOverrides(first, decided)
 	record.ApplyOverrides(second, decided)
-	require.Equal(t, []int{8, 10}, []int{first.Points, second.Points})
+	require.Equal(t, []int{8, 10}, []int{int(first.Points), int(second.Points)})
 }
 
 // The report does not include results of earlier gradings in the same folder. It cannot be written
@@ -75,12 +75,12 @@ func TestOverrideOfWhatWasWithheld(t *testing.T) {
 		{Student: "ada", Test: "TestGreets0B", Points: 2, Reason: "it greets"},
 		{Student: "ben", Test: "TestGreets0B", Points: 1},
 	})
-	require.Equal(t, []int{2, 8}, []int{grade.Points, grade.Withheld})
+	require.Equal(t, []int{2, 8}, []int{int(grade.Points), grade.Withheld})
 	ts, err := grade.ScoreOf("TestGreets0B")
 	require.NoError(t, err)
 	require.Equal(t, marks.Pass, ts.Verdict)
 	record.ApplyOverrides(grade, nil)
-	require.Equal(t, []int{0, 10}, []int{grade.Points, grade.Withheld})
+	require.Equal(t, []int{0, 10}, []int{int(grade.Points), grade.Withheld})
 	require.Equal(t, marks.Broken, ts.Verdict)
 }
 
@@ -89,12 +89,12 @@ func TestOverrideOfALateSubmission(t *testing.T) {
 	lab := &runnertest.Toy(t).Labs[0]
 	grade := gradeFor(lab, "ada", "a", "TestCountsUp0A", "TestCountsForTwo0A", "TestGreets0B")
 	grade.BeLate(&marks.Lateness{Late: true, Cost: 3})
-	require.Equal(t, []int{0, 0}, []int{grade.Points, grade.Lateness.Points})
+	require.Equal(t, []int{0, 0}, []int{int(grade.Points), int(grade.Lateness.Points)})
 	decided := []record.Override{{Student: "ada", Test: "TestCountsUp0A", Points: 4, Reason: "right after all"}}
 	for range 2 {
 		record.ApplyOverrides(grade, decided)
-		require.Equal(t, []int{1, 3}, []int{grade.Points, grade.Lateness.Points})
+		require.Equal(t, []int{1, 3}, []int{int(grade.Points), int(grade.Lateness.Points)})
 	}
 	record.ApplyOverrides(grade, nil)
-	require.Equal(t, []int{0, 0}, []int{grade.Points, grade.Lateness.Points})
+	require.Equal(t, []int{0, 0}, []int{int(grade.Points), int(grade.Lateness.Points)})
 }

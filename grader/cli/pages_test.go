@@ -46,7 +46,7 @@ func TestPagesOfAGradedClass(t *testing.T) {
 
 	t.Run("links", func(t *testing.T) { requireLinksAndTraces(t, pages) })
 	t.Run("lateness", func(t *testing.T) {
-		require.Equal(t, 7, grades[0].Points)
+		require.Equal(t, 7.0, grades[0].Points)
 		require.Equal(t, "  7 of 10 points, late (3 points lost)", report.OneLine(grades[0]))
 		require.Contains(t, text.String(), "reference, lab0-toy: 7 of 10 points")
 		require.Contains(t, text.String(), "You lost 3 points because your submission was late.")

@@ -39,7 +39,7 @@ func TestADataRaceCostsOnce(t *testing.T) {
 		lab.RaceCost = 20
 		grades := gradeAll(t, gradingFor(t, course, &lab, runs), h)
 		g := grades[0]
-		require.Equal(t, 8, g.Points, "%s: 10 points without 20 %% of 8", name)
+		require.Equal(t, 8.0, g.Points, "%s: 10 points without 20 %% of 8", name)
 		require.Contains(t, g.Parts[0].Races(), "loses 2 of its 8 points", name)
 		g.EachTest(func(ts marks.TestScore) { require.Equal(t, runs, ts.Runs, "%s: %s %s", name, ts.Test, ts.Remark) })
 		require.Positive(t, g.Parts[1].Points, "%s: the next part is run", name)

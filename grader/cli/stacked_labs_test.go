@@ -48,7 +48,7 @@ func TestTheReferenceCountsAlsoBesideFullMarks(t *testing.T) {
 	h := sourceFor(t, course, till(course), "testdata/sets/reference.txtar")
 	grades := gradeAll(t, gradingFor(t, course, till(course), 1), h)
 	require.Equal(t, marks.Reference, grades[0].Base)
-	require.Equal(t, grades[0].Max, grades[0].Points)
+	require.Equal(t, float64(grades[0].Max), grades[0].Points)
 	require.Equal(t, marks.Own, grades[0].Other.Base)
 	const line = "  8 of 8 points on the reference lab0-toy (8 on the student's own lab0-toy)"
 	require.Equal(t, line, report.OneLine(grades[0]))

@@ -79,7 +79,7 @@ func TestUndecidedRunsAreMadeAgain(t *testing.T) {
 			require.Equal(t, tc.want, test.Verdict, "%+v", test.Evidence)
 			require.Equal(t, tc.want, grade.Verdict())
 			require.Equal(t, tc.remark, test.Remark)
-			require.Equal(t, tc.points, grade.Points)
+			require.Equal(t, float64(tc.points), grade.Points)
 			require.Equal(t, tc.withheld, grade.Withheld)
 			require.Equal(t, tc.made, u.runs(t, tc.test))
 		})

@@ -33,7 +33,7 @@ type Doubt struct {
 
 	// Points is what the student had earned before the history changed. It is set only if Instead is nil, for Appeared
 	// and Rewritten.
-	Points int `json:"points,omitempty"`
+	Points float64 `json:"points,omitempty"`
 
 	// KnownAs is the key under which an older grader asked the same question, or "". See [Doubt.Key].
 	KnownAs string `json:"known_as,omitempty"`
@@ -132,7 +132,7 @@ func (d Doubt) String() string {
 		if d.Instead != nil {
 			return fmt.Sprintf("the graded branch was rewritten, and %s may have been its newest commit on %s", d.Commit, date)
 		}
-		return fmt.Sprintf("%s earned %d %s, but is no longer on the graded branch",
+		return fmt.Sprintf("%s earned %g %s, but is no longer on the graded branch",
 			d.Commit, d.Points, format.Plural(d.Points, "point"))
 	case Moved:
 		return fmt.Sprintf("the repository's %s changed by %s, so the earlier fetches may not apply", d.Detail, date)

@@ -14,7 +14,7 @@ import (
 type Final struct {
 	Commit string    `json:"commit"`
 	At     time.Time `json:"at,omitzero"`     // its submission time; zero if that came from the staff's list, or isn't known
-	Points int       `json:"points"`          // of the grade
+	Points float64   `json:"points"`          // of the grade
 	Parts  []string  `json:"parts,omitempty"` // the tested parts that the grade covered; nil if they aren't known
 }
 

@@ -58,7 +58,7 @@ func TestTheBestCommitCounts(t *testing.T) {
 					if out == reused && !g.Provisional {
 						finals = append(finals, g.Commit)
 					}
-					require.Equal(t, points, g.Points)
+					require.Equal(t, float64(points), g.Points)
 					require.Equal(t, want.code, s.history[slices.IndexFunc(s.history, func(c pushedCommit) bool { return c.id == g.Commit })].code)
 					require.True(t, out == reused || want.id == g.Commit)
 					require.Len(t, slices.Compact(slices.Sorted(slices.Values(graded))), len(graded), "files were graded twice")
@@ -96,7 +96,7 @@ func TestRestoringAStubIsLateWork(t *testing.T) {
 		{at: gitDeadline.Add(oneDay), code: runnertest.ReadText(t, toy.Path("lab0-toy/greet.go"))},
 	})
 	g, _ := s.grade(t.TempDir(), 0)
-	require.Equal(t, g.Max-1, g.Points)
+	require.Equal(t, float64(g.Max-1), g.Points)
 	require.False(t, s.isHeld())
 }
 
@@ -151,7 +151,7 @@ func TestWorkThatAppearsAfterItsLateDayIsInDoubt(t *testing.T) {
 		s.setHistory(append(s.history, pushedCommit{at: gitDeadline.AddDate(0, 0, days), code: "package toy\n"}))
 		for range 2 {
 			g, _ := s.grade(out, 0)
-			require.Equal(t, g.Max-days, g.Points)
+			require.Equal(t, float64(g.Max-days), g.Points)
 			require.Len(t, choose.OpenDoubts(g), doubts)
 		}
 	}

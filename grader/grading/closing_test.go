@@ -126,7 +126,7 @@ func TestOutcomesWithAClosingTime(t *testing.T) {
 					}
 					s.listedCommit, s.listedTime = step.commit, step.time
 					g, _ := s.grade(out, step.extension)
-					require.Equal(t, step.points, g.Points, "grading %d", i)
+					require.Equal(t, float64(step.points), g.Points, "grading %d", i)
 					require.Equal(t, step.held, s.isHeld(), "grading %d", i)
 					if step.confirm {
 						s.confirm(g)

@@ -117,7 +117,7 @@ func TestTheSameClassNeverLosesADecision(t *testing.T) {
 				o.gradeClass(roster, deadline.Format(time.DateOnly))
 
 				points := o.finalPoints()
-				require.Equal(t, 8, o.standings()[0].Points)
+				require.Equal(t, 8.0, o.standings()[0].Points)
 				require.True(t, hasJumped || points[0] != held, "a needless hold")
 				require.Equal(t, 10, points[1])
 				if roster != "" {

@@ -79,7 +79,7 @@ func (t *term) expectOf(commit, points int, open ...commits.Kind) {
 	t.Helper()
 	t.last = t.gradeAt(commit, t.out, 0)
 	require.Equal(t, open, kindsOf(choose.OpenDoubts(t.last)))
-	require.Equal(t, points, t.last.Points)
+	require.Equal(t, float64(points), t.last.Points)
 	require.Equal(t, open != nil, t.isHeld())
 }
 
@@ -218,7 +218,7 @@ func TestOutcomesWithFetches(t *testing.T) {
 			t.confirm(t.last)
 			t.isFetching = true
 			g := t.on(3).gradeAt(t.main, t.out, 0)
-			require.Equal(t, 6, g.Points)
+			require.Equal(t, 6.0, g.Points)
 			require.True(t, t.isHeld())
 			t.confirm(g)
 			t.on(4).expect(6)
@@ -300,7 +300,7 @@ func TestOutcomesWithoutFetches(t *testing.T) {
 			rebase(t.on(3))
 			t.expectOf(t.main, 7, commits.Redated)
 			t.confirm(t.last)
-			require.Equal(t, 7, t.last.Points)
+			require.Equal(t, 7.0, t.last.Points)
 		},
 		"work that was graded early is replaced in time": func(t *term) {
 			t.on(-2).pushFiles(ten)
@@ -316,7 +316,7 @@ func TestOutcomesWithoutFetches(t *testing.T) {
 			t.on(-1).push(best)
 			t.on(2).expectOf(t.main, 10, commits.Rewritten)
 			_, ifResetLate := choose.Instead(t.last.Choice, choose.OpenDoubts(t.last)[0])
-			require.Equal(t, 8, ifResetLate.Points)
+			require.Equal(t, 8.0, ifResetLate.Points)
 		},
 		"a reset is graded before the deadline": func(t *term) {
 			t.on(-2).pushFiles(ten)

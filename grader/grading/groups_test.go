@@ -108,7 +108,7 @@ func TestAGroupKeepsItsDecisionsWhenAMemberLeaves(t *testing.T) {
 			o.gradeUploads(heads+tc.after, strings.Fields(tc.now+" colecleo_3_9003")...)
 			var points []int
 			for _, s := range o.standings()[2:] {
-				points = append(points, s.Points)
+				points = append(points, int(s.Points))
 			}
 			require.Equal(t, tc.points, points, name)
 		}

@@ -213,7 +213,7 @@ func (p *gitPair) check(out string) *marks.Grade {
 	p.gradings = append(p.gradings, push{commit: p.main, at: time.Now()})
 	isHeld := p.isHeld()
 	p.wasHeld = p.wasHeld || isHeld
-	p.Logf("%v: graded %d points, held %v, forced %q, extension %d. %v",
+	p.Logf("%v: graded %g points, held %v, forced %q, extension %d. %v",
 		time.Since(gitDeadline), g.Points, isHeld, p.listedCommit, p.extension, p.lab.Late)
 	if p.listedCommit != "" {
 		require.Equal(p, p.work.Git("rev-parse", p.listedCommit), g.Commit)
@@ -231,10 +231,10 @@ func (p *gitPair) check(out string) *marks.Grade {
 		return g
 	}
 	if p.settledAt.IsZero() {
-		p.checkPoints(g.Points)
+		p.checkPoints(int(g.Points))
 	} else if p.isHonest { // a decision doesn't cover later work
 		later := slices.DeleteFunc(slices.Clone(p.pushes), func(s push) bool { return !s.at.After(p.settledAt) })
-		require.True(p, g.Points >= p.best(later) || p.wasPushedBetweenFetches())
+		require.True(p, int(g.Points) >= p.best(later) || p.wasPushedBetweenFetches())
 	}
 	return g
 }

@@ -122,7 +122,7 @@ func (s *Stored) changedMarks(rec *record.Record, i int, column *marksheet.Colum
 		case now.Problem != "":
 			changed[student.Submission] = fmt.Sprintf("the mark for %s is now unclear (%s)", part.Name, now.Problem)
 		case !now.IsPending && now.Points != g.Marks[i].Points:
-			changed[student.Submission] = fmt.Sprintf("%s gives %d for %s, but the report has %d",
+			changed[student.Submission] = fmt.Sprintf("%s gives %g for %s, but the report has %g",
 				m.Where, now.Points, part.Name, g.Marks[i].Points)
 		}
 	}

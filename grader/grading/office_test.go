@@ -102,7 +102,7 @@ func (o *office) finalPoints() (points []int) {
 		if s.Open != "" {
 			s.Points = held
 		}
-		points = append(points, s.Points)
+		points = append(points, int(s.Points))
 	}
 	return points
 }

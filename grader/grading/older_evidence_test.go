@@ -24,7 +24,7 @@ func (t *term) useOlderReport(name string, points int, open ...commits.Kind) {
 	grades, err := record.ReadGrades(t.out)
 	require.NoError(t, err)
 	require.Nil(t, grades[0].Choice.Evidence)
-	require.Equal(t, points, grades[0].Points)
+	require.Equal(t, float64(points), grades[0].Points)
 	require.Equal(t, open, kindsOf(choose.OpenDoubts(grades[0])))
 }
 
@@ -41,7 +41,7 @@ func TestGradingAgainIntoAReportWithoutEvidence(t *testing.T) {
 			t.on(0).side = t.commitOn(0, ten, time.Now())
 			t.on(1).useOlderReport("confirmed-branch", 2, commits.Elsewhere)
 			for day := 2; day < 4; day++ {
-				require.Equal(t, 2, t.on(day).gradeAt(t.main, t.out, 0).Points)
+				require.Equal(t, 2.0, t.on(day).gradeAt(t.main, t.out, 0).Points)
 				require.False(t, t.isHeld())
 			}
 		},

@@ -39,7 +39,7 @@ func (p *gitPair) checkUnseen(out string) {
 	}
 	due := p.deadline().Add(p.lab.Late.Grace)
 	missedDeadline := !last.at.After(due) && time.Now().After(due)
-	couldEarnMore := mostAt(last.at) > g.Points
+	couldEarnMore := mostAt(last.at) > int(g.Points)
 	if p.isHeld() {
 		require.True(p, missedDeadline || couldEarnMore, "the hold is needless")
 		return
@@ -55,7 +55,7 @@ func (p *gitPair) checkRecovery(out string) {
 	open := kindsOf(choose.OpenDoubts(g))
 	require.NotContains(p, open, commits.Unfetched)
 	if open == nil {
-		p.checkPoints(g.Points)
+		p.checkPoints(int(g.Points))
 	}
 	fresh := p.gradeAt(p.main, p.TempDir(), p.extension)
 	require.Equal(p, fresh.Points, g.Points)
@@ -96,6 +96,6 @@ func TestAStaleCloneIsNoEvidenceIfItsFetchesFailed(t *testing.T) {
 	require.NoError(t, record.Add(time.Now(), "", "main", s.history[1].id))
 	require.NoError(t, record.Write(s.work.Dir))
 	g, _ := s.grade(out, 0)
-	require.Equal(t, g.Max, g.Points)
+	require.Equal(t, float64(g.Max), g.Points)
 	require.False(t, s.isHeld())
 }

@@ -292,7 +292,7 @@ func (c *gitClass) finalPoints() (points []int) {
 			c.Logf("%s is held: %s", s.login, standing.Open)
 			standing.Points = held
 		}
-		points = append(points, standing.Points)
+		points = append(points, int(standing.Points))
 	}
 	return points
 }

@@ -210,8 +210,8 @@ func (w *week) confirmPoints(s *submitter) {
 		return past, err
 	})
 	if err == nil {
-		s.allowed = append(s.allowed, g.Points)
-		w.tell("confirm %d points for %s", g.Points, s.login)
+		s.allowed = append(s.allowed, int(g.Points))
+		w.tell("confirm %g points for %s", g.Points, s.login)
 		w.check()
 	}
 }

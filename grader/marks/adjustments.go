@@ -2,6 +2,7 @@ package marks
 
 import (
 	"cmp"
+	"math"
 	"slices"
 
 	"distlabs/grader/internal/format"
@@ -12,7 +13,7 @@ import (
 // An Adjustment is one step from the points that the tests earned to the total.
 type Adjustment struct {
 	Kind   AdjustmentKind
-	Points int // negative if it lowers the total
+	Points float64 // negative if it lowers the total
 }
 
 // An AdjustmentKind is the reason for an adjustment.
@@ -32,22 +33,31 @@ func (g *Grade) Earned() int {
 	return g.Total(func(p PartScore) int {
 		p = p.AsRun()
 		return p.Points + p.RaceCost
-	}) - g.markedPoints()
+	})
 }
 
 // Adjustments returns the steps that lead from [Grade.Earned] to the total, one of each kind. A deduction takes at most
 // the points that are left. An override also cancels its test's data race, so that counts as a part of the override.
 func (g *Grade) Adjustments() []Adjustment {
-	marked, subtotal := g.markedPoints(), g.Subtotal()
-	afterRaces := g.Total(func(p PartScore) int { return p.AsRun().Points }) - marked
+	subtotal := g.Subtotal()
+	afterRaces := g.Total(func(p PartScore) int { return p.AsRun().Points })
 	afterCorrection := g.afterCorrection(subtotal)
 	return []Adjustment{
-		{ForRaces, afterRaces - g.Earned()},
-		{ForOverrides, subtotal - marked - afterRaces},
-		{ForMarks, marked},
-		{ForCorrection, afterCorrection - subtotal},
-		{ForLateness, g.Charge().On(afterCorrection).Points - afterCorrection},
+		{ForRaces, float64(afterRaces - g.Earned())},
+		{ForOverrides, float64(g.testedPoints() - afterRaces)},
+		{ForMarks, g.markedPoints()},
+		{ForCorrection, Round(afterCorrection - subtotal)},
+		{ForLateness, Round(g.Charge().On(afterCorrection).Points - afterCorrection)},
 	}
+}
+
+// Round rounds points to two decimals, which is as many as a mark can have. Every sum or difference that involves a mark
+// must be rounded, so that equal points compare and print as equal.
+func Round(points float64) float64 {
+	if rounded := math.Round(100*points) / 100; rounded != 0 {
+		return rounded
+	}
+	return 0 // and not -0
 }
 
 // AsRun returns the part's score without any override.
@@ -65,13 +75,15 @@ func (ps PartScore) AsRun() PartScore {
 
 // Subtotal returns the sum of the parts' points. It includes races, overrides and marks, but not the deductions for a
 // correction or for lateness.
-func (g *Grade) Subtotal() int { return g.Total(func(p PartScore) int { return p.Points }) }
+func (g *Grade) Subtotal() float64 { return Round(float64(g.testedPoints()) + g.markedPoints()) }
 
-func (g *Grade) afterCorrection(points int) int {
+func (g *Grade) testedPoints() int { return g.Total(func(p PartScore) int { return p.Points }) }
+
+func (g *Grade) afterCorrection(points float64) float64 {
 	if g.Corrected == nil {
 		return points
 	}
-	return max(0, points-g.Corrected.Cost)
+	return Round(max(0, points-float64(g.Corrected.Cost)))
 }
 
 // AddUp computes the parts' points from their tests, and then Points, Max and Withheld.
@@ -80,23 +92,23 @@ func (g *Grade) AddUp() {
 		g.Parts[i].AddUp()
 	}
 	g.Max = g.regularTotal(func(p PartScore) int { return p.Max })
-	g.Withheld = g.Total(func(p PartScore) int { return p.Points + p.Withheld }) - g.Subtotal()
+	g.Withheld = g.Total(func(p PartScore) int { return p.Points + p.Withheld }) - g.testedPoints()
 	g.deriveTotal()
 }
 
 // deriveTotal sets Points, and what the two deductions took. Copies of a grade may share their Corrected and Lateness,
 // so it replaces these instead of changing them.
 func (g *Grade) deriveTotal() {
-	g.Points = g.Earned()
+	g.Points = float64(g.Earned())
 	for _, a := range g.Adjustments() {
-		g.Points += a.Points
+		g.Points = Round(g.Points + a.Points)
 		switch {
 		case a.Kind == ForCorrection && g.Corrected != nil:
 			g.Corrected = new(*g.Corrected)
-			g.Corrected.Points = -a.Points
+			g.Corrected.Points = Round(-a.Points)
 		case a.Kind == ForLateness && g.Lateness != nil:
 			g.Lateness = new(*g.Lateness)
-			g.Lateness.Points = -a.Points
+			g.Lateness.Points = Round(-a.Points)
 		}
 	}
 }
@@ -115,12 +127,12 @@ func (g *Grade) BeLate(n *Lateness) {
 
 // A Net is what some work is worth after the charge for its lateness.
 type Net struct {
-	Points int
+	Points float64
 	Charge Charge
 }
 
 // On returns what remains of some points after the charge.
-func (c Charge) On(points int) Net { return Net{max(0, points-c.Cost), c} }
+func (c Charge) On(points float64) Net { return Net{Round(max(0, points-float64(c.Cost))), c} }
 
 // Compare returns a positive number if n is better for the student than other, a negative number if it is worse, and
 // otherwise 0. With equal points, it is better to use fewer free days. Whether another time, deadline or commit would
@@ -148,7 +160,7 @@ func (g *Grade) NetIf(c Charge) Net { return g.owes(c).On(g.afterCorrection(g.Su
 
 // AtMostIf is like [Grade.NetIf], but assumes that the grade gets its withheld points.
 func (g *Grade) AtMostIf(c Charge) Net {
-	return g.owes(c).On(g.afterCorrection(g.Subtotal() + g.Withheld))
+	return g.owes(c).On(g.afterCorrection(g.Subtotal() + float64(g.Withheld)))
 }
 
 // GainIf returns a positive number if another charge would improve the grade, a negative number if it would make the

@@ -27,7 +27,7 @@ func TestAdjustmentsOfARacedAndOverriddenGrade(t *testing.T) {
 	g.AddUp()
 	require.Equal(t, 14, g.Earned())
 	require.Equal(t, []Adjustment{{ForRaces, -4}, {ForOverrides, 3}, {ForMarks, 2}, {ForCorrection, -5}, {ForLateness, -10}}, g.Adjustments())
-	require.Equal(t, []int{0, 5, 10}, []int{g.Points, g.Corrected.Points, g.Lateness.Points})
+	require.Equal(t, []int{0, 5, 10}, []int{int(g.Points), int(g.Corrected.Points), int(g.Lateness.Points)})
 }
 
 // The order of the calls doesn't matter, and neither does repeating them.
@@ -44,13 +44,13 @@ func TestTheTotalIsDerived(t *testing.T) {
 		for _, i := range append(r.Perm(3), r.Perm(3)...) {
 			steps[i]()
 		}
-		require.Equal(t, max(0, earned-correction-late), g.Points)
-		require.Equal(t, min(earned, correction), g.Corrected.Points)
-		require.Equal(t, earned, g.Points+g.Corrected.Points+g.Lateness.Points)
+		require.Equal(t, float64(max(0, earned-correction-late)), g.Points)
+		require.Equal(t, float64(min(earned, correction)), g.Corrected.Points)
+		require.Equal(t, float64(earned), g.Points+g.Corrected.Points+g.Lateness.Points)
 
 		copied := *g
 		copied.Correct(nil)
-		require.Equal(t, earned, g.Points+g.Corrected.Points+g.Lateness.Points, "a copy has changed the original")
+		require.Equal(t, float64(earned), g.Points+g.Corrected.Points+g.Lateness.Points, "a copy has changed the original")
 	}
 }
 

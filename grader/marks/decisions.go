@@ -80,7 +80,7 @@ type Corrected struct {
 	Reason string   `json:"reason"`
 	By     string   `json:"by,omitempty"`     // the person who corrected them
 	Cost   int      `json:"cost,omitempty"`   // the deduction that the staff set, in points
-	Points int      `json:"points,omitempty"` // the points subtracted: Cost, or the points earned if fewer
+	Points float64  `json:"points,omitempty"` // the points subtracted: Cost, or the points earned if fewer
 
 	// Changed lists the lines that differ, each prefixed with "-" or "+". Old reports lack it.
 	Changed []string `json:"changed,omitempty"`
@@ -91,7 +91,7 @@ func (c *Corrected) Says() string {
 	reason := strings.TrimRight(format.Plain(c.Reason), ".")
 	s := fmt.Sprintf("Graded with a corrected copy of %s: %s.", strings.Join(c.Files, ", "), reason)
 	if c.Points > 0 {
-		s += fmt.Sprintf(" The correction costs %d %s.", c.Points, format.Plural(c.Points, "point"))
+		s += fmt.Sprintf(" The correction costs %g %s.", c.Points, format.Plural(c.Points, "point"))
 	}
 	return s
 }

@@ -9,7 +9,7 @@ func IsLate(g *Grade) bool { return g.Lateness != nil && g.Lateness.Late }
 func IsClosed(g *Grade) bool { return g.Lateness != nil && g.Lateness.Closed }
 
 // ScoreParts returns the points, the maximum and their unit. These are bonus points if only bonus parts were graded.
-func ScoreParts(g *Grade) (points, most int, unit string) {
+func ScoreParts(g *Grade) (points float64, most int, unit string) {
 	if g.Max > 0 {
 		return g.Regular(), g.Max, "points"
 	}
@@ -19,7 +19,7 @@ func ScoreParts(g *Grade) (points, most int, unit string) {
 // ScoreOf returns a phrase such as "82 of 100 points, plus 5 bonus".
 func ScoreOf(g *Grade) string {
 	points, most, unit := ScoreParts(g)
-	return fmt.Sprintf("%d of %d %s%s", points, most, unit, AndBonus(g))
+	return fmt.Sprintf("%g of %d %s%s", points, most, unit, AndBonus(g))
 }
 
 // AndBonus returns the bonus points for the end of a phrase with the other points.
@@ -27,7 +27,7 @@ func AndBonus(g *Grade) string {
 	if g.Bonus() == 0 || g.Max == 0 {
 		return ""
 	}
-	return fmt.Sprintf(", plus %d bonus", g.Bonus())
+	return fmt.Sprintf(", plus %g bonus", g.Bonus())
 }
 
 // Undecided returns why the grader could not decide about tests, once for each rule.

@@ -41,7 +41,7 @@ const (
 
 // histogramOf returns the histogram of sorted points. most is the maximum of the points, and high is the height of the
 // tallest bar in pixels.
-func histogramOf(points []int, most, high int) *histogram {
+func histogramOf(points []float64, most, high int) *histogram {
 	const top, below, gap = 20, 22, 0.6
 	h := &histogram{Base: top + high, Height: top + high + below, Bars: make([]histogramBar, histogramBars)}
 	bound := func(i int) string { return fmt.Sprintf("%.4g", float64(i*most)/histogramBars) }
@@ -55,7 +55,7 @@ func histogramOf(points []int, most, high int) *histogram {
 		}
 	}
 	for _, p := range points {
-		bar := &h.Bars[min(p*histogramBars/max(1, most), histogramBars-1)]
+		bar := &h.Bars[min(int(p*histogramBars)/max(1, most), histogramBars-1)]
 		bar.Count++
 		highest = max(highest, bar.Count)
 	}

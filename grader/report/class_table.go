@@ -53,7 +53,7 @@ type studentRow struct {
 	Name  string           `json:"name"`
 	Slug  string           `json:"slug,omitempty"` // "" without a submission
 	Words string           `json:"words"`          // other names that the search finds
-	Keys  []int            `json:"keys"`           // by column: the values to sort by
+	Keys  []float64        `json:"keys"`           // by column: the values to sort by
 	Has   map[string][]int `json:"has"`            // by filter: the indexes of the choices that select the row
 
 	Grade    *marks.Grade    `json:"-"` // nil without a submission, unless the points are final or from the staff
@@ -108,7 +108,7 @@ var statuses = []status{
 
 func hasFullScore(g *marks.Grade) bool {
 	points, most, _ := marks.ScoreParts(g)
-	return points >= most
+	return points >= float64(most)
 }
 
 func newStudentTable(v *classView) *studentTable {
@@ -161,7 +161,7 @@ func newStudentTable(v *classView) *studentTable {
 	slices.Sort(findings)
 	for i, row := range t.Rows {
 		rank, _ := slices.BinarySearch(findings, row.firstFinding())
-		row.Keys = slices.Concat([]int{i}, row.Keys, []int{rank})
+		row.Keys = slices.Concat([]float64{float64(i)}, row.Keys, []float64{float64(rank)})
 	}
 	return t
 }
@@ -220,7 +220,7 @@ func (t *studentTable) rowOf(lab *marks.Lab, g *marks.Grade) *studentRow {
 	row := &studentRow{
 		Name:     format.Plain(record.NameOf(g)),
 		Slug:     g.Slug,
-		Keys:     []int{pointsKey(g)},
+		Keys:     []float64{pointsKey(g)},
 		Has:      make(map[string][]int),
 		Grade:    g,
 		Findings: findingsOf(g),
@@ -232,7 +232,7 @@ func (t *studentTable) rowOf(lab *marks.Lab, g *marks.Grade) *studentRow {
 	passed := 0
 	included := isCounted(g)
 	for _, part := range g.Parts {
-		row.addCell(part.Points, verdictOf(g, part))
+		row.addCell(part.Total(), verdictOf(g, part))
 		row.Cells[len(row.Cells)-1].Skipped = wasSkipped(g, part) && part.Points == 0
 		if part.Points < part.Max {
 			t.choose(row, byPart, part.Name)
@@ -253,11 +253,11 @@ func (t *studentTable) rowOf(lab *marks.Lab, g *marks.Grade) *studentRow {
 			continue
 		}
 		row.addCell(m.Points, marks.Pass)
-		if m.Points < m.Max {
+		if m.Points < float64(m.Max) {
 			t.choose(row, byPart, m.Name)
 		}
 	}
-	row.addCell(passed, marks.Pass)
+	row.addCell(float64(passed), marks.Pass)
 	if included {
 		eachViolation(g, wasAttempted, func(_ string, e marks.Evidence) { t.choose(row, byRule, e.Rule) })
 	}
@@ -313,7 +313,7 @@ func (t *studentTable) rowWithout(g *marks.Grade) *studentRow {
 	if record.Absent(g) {
 		status, v = statusAbsent, marks.Skipped
 	}
-	row := &studentRow{Name: format.Plain(review.NameOfAbsent(g)), Keys: []int{unknown}, Has: make(map[string][]int)}
+	row := &studentRow{Name: format.Plain(review.NameOfAbsent(g)), Keys: []float64{unknown}, Has: make(map[string][]int)}
 	const others = 3 // the name, the points and the findings
 	for range len(t.Columns) - others {
 		row.addCell(unknown, marks.Skipped)
@@ -339,14 +339,14 @@ func (t *studentTable) addDecided(row *studentRow, g *marks.Grade) {
 	row.Keys[0] = pointsKey(g)
 	for _, part := range g.Parts {
 		i := slices.IndexFunc(t.Columns, func(c column) bool { return c.Name == part.Name })
-		row.Keys[i-1] = part.Points                     // the name has no key yet
+		row.Keys[i-1] = part.Total()                    // the name has no key yet
 		row.Cells[i-2].Text = strconv.Itoa(part.Points) // the name and the points have no cells
 	}
 	t.choose(row, byStatus, statusOverridden)
 }
 
 // pointsKey returns the key of the column with the points. Bonus points decide only between equal points.
-func pointsKey(g *marks.Grade) int { return g.Regular()<<16 + g.Bonus() }
+func pointsKey(g *marks.Grade) float64 { return g.Regular()*(1<<16) + g.Bonus() }
 
 // choose lets a choice of a filter select a row.
 func (t *studentTable) choose(row *studentRow, filter, name string) {
@@ -356,8 +356,8 @@ func (t *studentTable) choose(row *studentRow, filter, name string) {
 	}
 }
 
-func (row *studentRow) addCell(number int, v marks.Verdict) {
-	c := numberCell{Text: strconv.Itoa(number), Verdict: v}
+func (row *studentRow) addCell(number float64, v marks.Verdict) {
+	c := numberCell{Text: review.Decimal(number), Verdict: v}
 	if number == unknown {
 		c.Text = "–"
 	}
@@ -383,7 +383,7 @@ func (row *studentRow) setFreeDays(students []*review.Student) {
 	for i, numbers := range [][]int{slices.Compact(used), slices.Compact(left)} {
 		text := strings.ReplaceAll(list(numbers, len(numbers)), strconv.Itoa(unknown), "–")
 		row.Cells[len(row.Cells)-2+i] = numberCell{Text: text}
-		row.Keys[len(row.Keys)-2+i] = slices.Min(numbers)
+		row.Keys[len(row.Keys)-2+i] = float64(slices.Min(numbers))
 	}
 }
 
@@ -409,7 +409,7 @@ func verdictOf(g *marks.Grade, part marks.PartScore) marks.Verdict {
 
 // numberOn returns the points on the student's own files or on the reference, or unknown if the submission did not run
 // there.
-func numberOn(g *marks.Grade, on marks.Base) int {
+func numberOn(g *marks.Grade, on marks.Base) float64 {
 	if g.Base != on {
 		g = g.Other
 	}

@@ -41,7 +41,7 @@ func commitLines(g *marks.Grade) (lines []string) {
 			lines = append(lines, fmt.Sprintf("We also tried %s, but couldn't finish grading it.", other.Commit))
 		default:
 			points := other.Scores.Points
-			lines = append(lines, fmt.Sprintf("We also tried %s, which would earn %d %s for %s%s.",
+			lines = append(lines, fmt.Sprintf("We also tried %s, which would earn %g %s for %s%s.",
 				other.Commit, points, format.Plural(points, "point"), choose.GradedParts(g), afterPenalty(other)))
 		}
 	}

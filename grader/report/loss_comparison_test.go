@@ -14,7 +14,7 @@ func TestEarlierLabIsBlamedOnlyForWhatItCost(t *testing.T) {
 		return &marks.Grade{
 			Base:   on,
 			On:     []string{"lab4-raft"},
-			Points: required + bonus,
+			Points: float64(required + bonus),
 			Max:    10,
 			Parts:  []marks.PartScore{{Points: required, Max: 10}, {Points: bonus, Max: 5, Bonus: true}},
 		}

@@ -3,18 +3,18 @@ package report
 import (
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
 	"distlabs/grader/internal/format"
 	"distlabs/grader/marks"
+	"distlabs/grader/review"
 )
 
 // A sumRow is a step from the tests' points to the total.
 type sumRow struct {
 	Label  string
-	Points int
+	Points float64
 	Signed bool // it is an adjustment
 	Notes  []sumNote
 }
@@ -33,17 +33,17 @@ type sumNote struct {
 func (r sumRow) Number() string {
 	switch {
 	case r.Points < 0:
-		return "−" + strconv.Itoa(-r.Points)
+		return "−" + review.Decimal(-r.Points)
 	case r.Points > 0 && r.Signed:
-		return "+" + strconv.Itoa(r.Points)
+		return "+" + review.Decimal(r.Points)
 	}
-	return strconv.Itoa(r.Points)
+	return review.Decimal(r.Points)
 }
 
 // sumOf returns the tests' points, each of the grade's adjustments that applies, and the total. The last row is the sum
 // of the others. It returns nil if no adjustment applies.
 func sumOf(g *marks.Grade) []sumRow {
-	rows := []sumRow{{Label: "Points from the tests", Points: g.Earned(), Notes: notesOnEarned(g)}}
+	rows := []sumRow{{Label: "Points from the tests", Points: float64(g.Earned()), Notes: notesOnEarned(g)}}
 	for _, a := range g.Adjustments() {
 		row := adjustmentRows[a.Kind](g, a)
 		row.Points, row.Signed = a.Points, true
@@ -89,7 +89,7 @@ var adjustmentRows = map[marks.AdjustmentKind]func(*marks.Grade, marks.Adjustmen
 	marks.ForMarks: func(g *marks.Grade, _ marks.Adjustment) sumRow {
 		row := sumRow{Label: "Marks by the staff"}
 		for _, m := range g.Marks {
-			if m.Points < m.Max && !m.IsPending {
+			if m.Points < float64(m.Max) && !m.IsPending {
 				m.Comment = "" // it is among the losses
 			}
 			row.Notes = append(row.Notes, sumNote{Text: m.Says()})
@@ -151,11 +151,11 @@ func shortfallOf(g *marks.Grade, a marks.Adjustment) string {
 	case a.Kind == marks.ForLateness && !g.Charge().IsClosed():
 		cost = g.Charge().Cost
 	}
-	if -a.Points >= cost {
+	if -a.Points >= float64(cost) {
 		return ""
 	}
 	return fmt.Sprintf("The full deduction is %s, but a score can't go below 0. If you gain points, they will go towards "+
-		"the remaining %d first.", format.Counted(cost, "point"), cost+a.Points)
+		"the remaining %g first.", format.Counted(cost, "point"), marks.Round(float64(cost)+a.Points))
 }
 
 // addShortfall adds the [shortfallOf] a kind of deduction, if there is one.

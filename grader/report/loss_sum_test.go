@@ -55,7 +55,7 @@ func TestTheRowsOfTheSumAddUp(t *testing.T) {
 			sumLine.FindAllStringSubmatch(text, -1),
 		} {
 			if rows == nil {
-				require.Equal(t, g.Earned(), g.Points, "only a grade without adjustments has no sum")
+				require.Equal(t, float64(g.Earned()), g.Points, "only a grade without adjustments has no sum")
 				continue
 			}
 			sum, last := 0, 0
@@ -64,13 +64,13 @@ func TestTheRowsOfTheSumAddUp(t *testing.T) {
 				last, err = strconv.Atoi(strings.Replace(row[1], "−", "-", 1))
 				require.NoError(t, err)
 			}
-			require.Equal(t, []int{g.Points, g.Points}, []int{sum, last}, text)
+			require.Equal(t, []int{int(g.Points), int(g.Points)}, []int{sum, last}, text)
 		}
 		var lost cost
 		for _, l := range lossesOf(g) {
 			lost += l.Cost
 		}
-		require.Equal(t, onePoint*cost(g.Max-g.Regular()), lost, "%q", headlines(g))
+		require.Equal(t, onePoint*cost(g.Max-int(g.Regular())), lost, "%q", headlines(g))
 	}
 }
 

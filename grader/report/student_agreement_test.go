@@ -81,7 +81,7 @@ func TestACommentKeepsItsLineBreaks(t *testing.T) {
 	for _, points := range []int{3, 5} { // the comment is among the losses, or in the sum
 		r := &Report{Out: t.TempDir(), Lab: markstest.Toy()}
 		g := toyGrade(r.Lab, "ada", nil)
-		g.SetMarks([]marks.Mark{{Name: "style", Points: points, Max: 5, Comment: "Two things:\n- <b>names\n- locks"}})
+		g.SetMarks([]marks.Mark{{Name: "style", Points: float64(points), Max: 5, Comment: "Two things:\n- <b>names\n- locks"}})
 		require.NoError(t, r.Student(g))
 		require.Regexp(t, `lines">[^<]*Two things:\n- &lt;b&gt;names\n- locks</p>`, readFile(t, r.Out, "students", "ada", "index.html"))
 		require.Regexp(t, `Two things:\n +- <b>names\n +- locks\n`, readFile(t, r.Out, "students", "ada", "report.txt"))

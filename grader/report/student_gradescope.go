@@ -12,7 +12,7 @@ import (
 // GradescopeResults is the results.json that an autograder writes for Gradescope. Gradescope does not
 // interpret strings with the format text.
 type GradescopeResults struct {
-	Score            int              `json:"score"`
+	Score            float64          `json:"score"`
 	Output           string           `json:"output"`
 	OutputFormat     string           `json:"output_format"`
 	TestOutputFormat string           `json:"test_output_format"`
@@ -34,8 +34,8 @@ type gradescopeTest struct {
 
 // GradescopePoints are the points of a test.
 type GradescopePoints struct {
-	Score    int `json:"score"`
-	MaxScore int `json:"max_score"`
+	Score    float64 `json:"score"`
+	MaxScore int     `json:"max_score"`
 }
 
 // writeGradescope writes what a student may see of a result in Gradescope's format. Gradescope hides tests with
@@ -82,7 +82,7 @@ func gradescopeOfPart(part marks.PartScore) (tests []gradescopeTest) {
 	}
 	whole := gradescopeTest{
 		Name:             fmt.Sprintf("Part %s: %s", part.Name, part.Title),
-		GradescopePoints: &GradescopePoints{part.Points, part.Max},
+		GradescopePoints: &GradescopePoints{part.Total(), part.Max},
 		Output:           strings.TrimSpace(part.Scaling() + " " + racePenalty(part)),
 		Visibility:       "visible",
 		Tags:             []string{part.Name},
@@ -109,7 +109,7 @@ func gradescopeOf(part marks.PartScore, ts marks.TestScore) gradescopeTest {
 		t.Status = "failed"
 	}
 	if t.Status != "" {
-		t.GradescopePoints = &GradescopePoints{ts.Points, ts.Max}
+		t.GradescopePoints = &GradescopePoints{float64(ts.Points), ts.Max}
 	}
 	var lines []string
 	if ts.Runs > 0 {

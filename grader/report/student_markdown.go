@@ -39,7 +39,7 @@ func writeMarkdown(w io.Writer, g *marks.Grade) error {
 			part.Name, part.Title, bonus, part.Points, part.Max, skippedLabel(g, part), passed, counted)
 	}
 	for _, m := range g.Marks {
-		p("| %s, %s | %d / %d | |", m.Name, m.Score().Title, m.Points, m.Max)
+		p("| %s, %s | %g / %d | |", m.Name, m.Score().Title, m.Points, m.Max)
 	}
 	fold := func(summary, body string) { p("\n<details><summary>%s</summary>\n\n%s\n\n</details>", summary, body) }
 	fold("Results of each test", codeBlock(textOf(func(p printer) { writeParts(g, p) })))

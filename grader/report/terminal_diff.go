@@ -140,7 +140,7 @@ func (d *Diff) Write(w io.Writer) error {
 			down++
 		}
 		name := format.Plain(record.NameOf(s.New))
-		p("%-24s %3d, now %3d of %d points%s",
+		p("%-24s %3g, now %3g of %d points%s",
 			name, s.Old.Points, s.New.Points, s.New.Max, bonusIn(s.New)+marks.AndWithheld(s.New))
 		if was, is := s.Old.Commit, s.New.Commit; was != is && was != "" && is != "" {
 			p("    commit %.12s, now %.12s", was, is)
@@ -167,5 +167,5 @@ func bonusIn(g *marks.Grade) string {
 	if g.Bonus() == 0 {
 		return ""
 	}
-	return fmt.Sprintf(", %d of them bonus", g.Bonus())
+	return fmt.Sprintf(", %g of them bonus", g.Bonus())
 }

@@ -43,11 +43,11 @@ func writeStudents(grades []*marks.Grade, p printer) {
 	p("Student\t  Score\tLost\tCause")
 	for _, g := range review.ByName(grades) {
 		points, most, _ := marks.ScoreParts(g)
-		start := fmt.Sprintf("%s\t%7s", format.Plain(record.NameOf(g)), fmt.Sprintf("%d/%d", points, most))
+		start := fmt.Sprintf("%s\t%7s", format.Plain(record.NameOf(g)), fmt.Sprintf("%g/%d", points, most))
 		if g.Max == 0 {
 			start += " bonus"
 		} else if g.Bonus() > 0 {
-			start += fmt.Sprintf(" +%d bonus", g.Bonus())
+			start += fmt.Sprintf(" +%g bonus", g.Bonus())
 		}
 		if g.Provisional {
 			start += " (held)"
@@ -115,7 +115,7 @@ func (l loss) column() string {
 }
 
 func writeCommonCauses(grades []*marks.Grade, p printer) {
-	var scores []int
+	var scores []float64
 	var causes []string
 	students := make(map[string]int) // by cause
 	full := 0
@@ -123,7 +123,7 @@ func writeCommonCauses(grades []*marks.Grade, p printer) {
 	for _, g := range grades {
 		points, _, _ := marks.ScoreParts(g)
 		scores = append(scores, points)
-		if points >= most {
+		if points >= float64(most) {
 			full++
 		}
 		for _, l := range lossesOf(g) {
@@ -137,7 +137,7 @@ func writeCommonCauses(grades []*marks.Grade, p printer) {
 		}
 	}
 	slices.Sort(scores)
-	p("Scores range from %d to %d, with a median of %g. %d of %d submissions earned all %d %s.",
+	p("Scores range from %g to %g, with a median of %.5g. %d of %d submissions earned all %d %s.",
 		scores[0], scores[len(scores)-1], median(scores), full, len(grades), most, unit)
 	if causes == nil {
 		return
@@ -191,7 +191,7 @@ func ReferenceResult(o *review.Outcome) string {
 // OneLine summarizes a result in a line.
 func OneLine(g *marks.Grade) string {
 	points, most, unit := marks.ScoreParts(g)
-	line := fmt.Sprintf("%3d of %d %s%s", points, most, unit, marks.AndBonus(g))
+	line := fmt.Sprintf("%3g of %d %s%s", points, most, unit, marks.AndBonus(g))
 	if marks.IsLate(g) {
 		line += ", late"
 		if g.Lateness.Points > 0 {
@@ -200,7 +200,7 @@ func OneLine(g *marks.Grade) string {
 	}
 	if g.Other != nil {
 		other, _, _ := marks.ScoreParts(g.Other)
-		line += fmt.Sprintf(" %s (%d%s %s)", g.OnWhat(), other, marks.AndBonus(g.Other), g.Other.OnWhat())
+		line += fmt.Sprintf(" %s (%g%s %s)", g.OnWhat(), other, marks.AndBonus(g.Other), g.Other.OnWhat())
 	}
 	for _, l := range lossesOf(g) {
 		if l.kind != lostToLateness {

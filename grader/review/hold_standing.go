@@ -19,9 +19,9 @@ import (
 type Standing struct {
 	Student  string
 	Person   people.Person
-	Points   int
+	Points   float64
 	ByHand   *float64 // the grade that was entered on the platform, in points of the lab; it replaces Points
-	Deducted int      // the deductions for lateness and a correction, already subtracted from Points
+	Deducted float64  // the deductions for lateness and a correction, already subtracted from Points
 	Missing  bool     // the student has no submission, and the staff have given no points
 	Excused  bool     // the gradebook shows that the lab does not count for the student
 	Open     string   // why the points are not final, or ""
@@ -52,7 +52,7 @@ func (a *Assessment) Standings(newRows []record.Extension) (all []Standing) {
 			Student:  g.Student,
 			Person:   recorded.Identity(),
 			Points:   g.Points,
-			Deducted: g.Subtotal() - g.Points,
+			Deducted: marks.Round(g.Subtotal() - g.Points),
 			Grade:    g,
 			Recorded: recorded,
 			Missing:  record.Absent(g) && g.OverriddenTests() == 0,
@@ -132,7 +132,7 @@ func (a *Assessment) addGradeByHand(s *Standing, u uploadRow) {
 		s.Open = "the lab was graded by hand in Canvas, but a part with its own assignment there has no clear mark yet"
 	default:
 		inColumn := u.grade.ForCanvas()
-		most, elsewhere := float64(maximum(inColumn)), float64(u.grade.Subtotal()-inColumn.Subtotal())
+		most, elsewhere := float64(maximum(inColumn)), u.grade.Subtotal()-inColumn.Subtotal()
 		s.ByHand = new(elsewhere + grade*most/cmp.Or(u.today.maxGrade, a.Gradebook().Points, most, 1))
 		s.Note = fmt.Sprintf("graded by hand (%s), which takes precedence", u.detail)
 		s.Deducted = 0

@@ -91,7 +91,7 @@ func TestMoodleImportsAllGrades(t *testing.T) {
 		"Team 1":    {"TestCounts0A", "TestTwice0A", "TestGreets0B"},
 		"late team": {"TestCounts0A"},
 	})
-	require.Equal(t, []int{66, 35}, []int{grades[0].Points, grades[1].Points})
+	require.Equal(t, []int{66, 35}, []int{int(grades[0].Points), int(grades[1].Points)})
 
 	moodle := reporttest.NewMoodle(100, 17, 18, 19, 20, 21)
 	moodle.Identifier = "ID"

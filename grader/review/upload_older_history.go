@@ -148,7 +148,7 @@ func (u *Uploads) importMoodle(m *oldMoodle) {
 			continue
 		}
 		r := u.of("moodle "+number, people.Person{Moodle: number})
-		r.importGrade(sentRow{Grade: rounded(g.Written), Of: m.Max})
+		r.importGrade(sentRow{Grade: marks.Round(g.Written), Of: m.Max})
 		if g.ByHand {
 			r.ByHand = &entry{Grade: Decimal(g.Changed), At: people.Row{GradedAt: g.Seen}.LastGraded()}
 		} else {
@@ -201,7 +201,7 @@ func (h *history) completeImported(p *platform, g *marks.Grade, f Facts) {
 			record.ApplyOverrides(then, all[:n])
 			grade, of := p.points(&f.Now.Record.Gradebook, then)
 			if last := h.Rows[0]; last.Of > 0 && of > 0 { // its file may have had another maximum
-				grade = rounded(grade * last.Of / of)
+				grade = marks.Round(grade * last.Of / of)
 				of = last.Of
 			}
 			add(grade, of, f.Comment(then))

@@ -2,7 +2,6 @@ package review
 
 import (
 	"cmp"
-	"math"
 	"strconv"
 	"strings"
 
@@ -34,23 +33,23 @@ func (o *Outcome) Rows(p *platform) (rows []Row) {
 // moodlePoints returns the points of a result in the scale of the assignment in Moodle, and the assignment's maximum.
 func moodlePoints(book *record.Gradebook, g *marks.Grade) (points, of float64) {
 	most := maximum(g)
-	points = float64(min(g.Points, most))
+	points = min(g.Points, float64(most))
 	of = cmp.Or(book.Sheet().Max, float64(most))
 	if of != float64(most) {
 		points *= of / float64(most)
 	}
-	return rounded(points), of
+	return marks.Round(points), of
 }
 
 // canvasPoints returns the points of a result in the scale of the assignment in Canvas. Canvas does not convert grades
 // if the staff change the points of the assignment, so of is 0.
 func canvasPoints(book *record.Gradebook, g *marks.Grade) (points, of float64) {
 	g = g.ForCanvas()
-	points = float64(g.Points)
+	points = g.Points
 	if possible, most := book.Points, maximum(g); possible > 0 && most > 0 {
 		points *= possible / float64(most)
 	}
-	return rounded(points), 0
+	return marks.Round(points), 0
 }
 
 // maximum returns the maximum that the platform's assignment should have for a result: the lab's points, or the bonus
@@ -59,11 +58,8 @@ func maximum(g *marks.Grade) int { return cmp.Or(g.Max, g.MaxWithBonus()) }
 
 // Decimal writes a number with at most two decimals. Moodle reads a point in all languages.
 func Decimal(x float64) string {
-	return strconv.FormatFloat(rounded(x), 'f', -1, 64)
+	return strconv.FormatFloat(marks.Round(x), 'f', -1, 64)
 }
-
-// rounded rounds to two decimals.
-func rounded(x float64) float64 { return math.Round(100*x) / 100 }
 
 // nothingSubmitted is the comment for a student without a submission.
 const nothingSubmitted = "Nothing was submitted."

@@ -53,7 +53,7 @@ func TestWhichReportsCount(t *testing.T) {
 	for _, r := range term.Reports {
 		standing, isFound := students[0].In(r)
 		require.True(t, isFound)
-		require.Equal(t, r.Lab.Points(), standing.Points)
+		require.Equal(t, float64(r.Lab.Points()), standing.Points)
 	}
 
 	term, _, err = open(t, course, "out/sample", "out/a", "./out/a")

@@ -70,7 +70,6 @@ func TestAnUnclearMarkIsNeverANumber(t *testing.T) {
 		"ada,10. Aug,":        "not a number",
 		"ada,NaN,":            "not a number",
 		"ada,7,5,":            "a comma seems to have split a cell",
-		"ada,\"7,5\",":        "must be a whole number, got 7.5",
 		"ada,EX,":             "can't be excused",
 		"ada,8,\nada,9,again": "give different marks",
 	} {
@@ -81,6 +80,14 @@ func TestAnUnclearMarkIsNeverANumber(t *testing.T) {
 		require.Zero(t, got.Points, rows)
 		require.Contains(t, got.Problem, problem, rows)
 		require.Equal(t, problem == "", got.Problem == "", rows)
+	}
+}
+
+func TestAMarkHasTwoDecimals(t *testing.T) {
+	for cell, want := range map[string]float64{`"7,5"`: 7.5, "7.25/10": 7.25, "6.6666667": 6.67} {
+		c, err := read(t, rows("login,style1|ada,"+cell))
+		require.NoError(t, err)
+		require.Equal(t, marks.Mark{Name: "style1", Points: want, Max: 10}, c.Marks[0].For(marks.MarkedPart("style1", 10, false)))
 	}
 }
 

@@ -40,7 +40,7 @@ func Slug(name string) string {
 }
 
 // Plural returns word for n = 1, and otherwise word with an "s".
-func Plural(n int, word string) string {
+func Plural[N int | float64](n N, word string) string {
 	if n == 1 {
 		return word
 	}
@@ -48,7 +48,7 @@ func Plural(n int, word string) string {
 }
 
 // Counted returns a number with a noun, such as "2 tests".
-func Counted(n int, noun string) string { return fmt.Sprintf("%d %s", n, Plural(n, noun)) }
+func Counted[N int | float64](n N, noun string) string { return fmt.Sprintf("%v %s", n, Plural(n, noun)) }
 
 // Agreeing returns the wording that agrees with a count.
 func Agreeing(n int, singular, plural string) string { return english.PluralWord(n, singular, plural) }

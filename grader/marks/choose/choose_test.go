@@ -33,7 +33,7 @@ func TestSkippingNeverChangesTheWinner(t *testing.T) {
 			}
 		}
 		for i := Best(all); all[i].Scores == nil; i = Best(all) {
-			require.GreaterOrEqual(t, max(0, 10-all[i].Penalty), grades[want].Points)
+			require.GreaterOrEqual(t, float64(max(0, 10-all[i].Penalty)), grades[want].Points)
 			all[i].Scores = ScoresOf(grades[i])
 		}
 		require.Equal(t, want, Best(all))

@@ -15,7 +15,7 @@ func openByPenalties(g *marks.Grade) (open []commits.Doubt) {
 	all := g.Choice.Candidates
 	full := fullPoints(all)
 	for _, d := range g.Choice.Doubts {
-		atStake := full - d.MinPenalty
+		atStake := marks.Charge{Cost: d.MinPenalty}.On(full).Points
 		if d.Kind == commits.Rewritten || d.Kind == commits.Appeared {
 			atStake = min(full, d.Points)
 		}
@@ -29,7 +29,7 @@ func openByPenalties(g *marks.Grade) (open []commits.Doubt) {
 			couldFall := mayBeLater && guaranteed(all) < g.Points
 			couldRise := d.MinPenalty < c.Penalty && atMost(c, full, marks.Charge{Cost: d.MinPenalty}).Compare(g.Net()) > 0
 			// A commit with a false date takes the place of that day's true last commit, which may be better.
-			hidesWork := d.Kind == commits.Backdated && d.MaxPenalty > d.MinPenalty && g.Points < full-d.MinPenalty ||
+			hidesWork := d.Kind == commits.Backdated && d.MaxPenalty > d.MinPenalty && g.Points < marks.Round(full-float64(d.MinPenalty)) ||
 				d.Kind == commits.Appeared && g.Points < d.Points
 			changedNothing := d.Kind == commits.Appeared && g.Points == d.Points
 			if (couldFall || couldRise || hidesWork) && !changedNothing {
@@ -41,7 +41,7 @@ func openByPenalties(g *marks.Grade) (open []commits.Doubt) {
 }
 
 // guaranteed returns the points that remain if every doubt is decided against the student.
-func guaranteed(all []marks.Candidate) (points int) {
+func guaranteed(all []marks.Candidate) (points float64) {
 	for _, c := range all {
 		penalty := c.Penalty
 		for _, d := range c.Doubts {

@@ -22,10 +22,11 @@ func applyToBetter(g *marks.Grade, all []Override) {
 	if lead := other.Subtotal() - g.Subtotal(); lead > 0 || lead == 0 && other.Base == marks.Own {
 		swapResults(g, other)
 	}
-	possibleLead := bestCase(other) - g.Subtotal()
+	tested := g.Total(func(part marks.PartScore) int { return part.Points }) // both results have the same marks
+	possibleLead := bestCase(other) - tested
 
 	applyToTests(g, all)
-	g.Withheld = max(g.Withheld, min(possibleLead, g.MaxWithBonus()-g.Subtotal()))
+	g.Withheld = max(g.Withheld, min(possibleLead, g.MaxWithBonus()-tested))
 	other.Correct(g.Corrected) // without the same deduction, the worse result could look like the better one
 }
 

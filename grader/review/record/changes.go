@@ -25,8 +25,8 @@ type Change struct {
 
 // Points are the points of a student at one time.
 type Points struct {
-	Earned   int `json:"earned"`
-	Withheld int `json:"withheld,omitempty"`
+	Earned   float64 `json:"earned"`
+	Withheld int     `json:"withheld,omitempty"`
 }
 
 // A Cause is a reason for a change. The values are stored in the file, so they must not change.
@@ -188,7 +188,7 @@ func (c Change) String() string {
 	case c.After.Withheld > 0:
 		text = fmt.Sprintf("%s, now held", c.Before)
 	default:
-		text = fmt.Sprintf("%s, now %d", c.Before, c.After.Earned)
+		text = fmt.Sprintf("%s, now %g", c.Before, c.After.Earned)
 	}
 	if c.Causes == nil {
 		return text + "; the cause is unknown"
@@ -201,7 +201,7 @@ func (c Change) String() string {
 }
 
 func (p *Points) String() string {
-	text := fmt.Sprintf("%d %s", p.Earned, format.Plural(p.Earned, "point"))
+	text := fmt.Sprintf("%g %s", p.Earned, format.Plural(p.Earned, "point"))
 	if p.Withheld > 0 {
 		text += fmt.Sprintf(" and %d undecided", p.Withheld)
 	}

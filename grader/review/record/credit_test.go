@@ -26,7 +26,7 @@ func TestMoreCreditNeverGivesFewerPoints(t *testing.T) {
 		asRun, penalty, most := g.Points, g.Parts[0].RaceCost, g.Parts[0].MaxRaceCost()
 		races := Override{Student: "ada", Test: marks.RacesIn("0A"), Points: penalty, Max: most}
 		ApplyOverrides(g, []Override{races})
-		require.Equal(t, asRun+penalty, g.Points, "seed %d: the whole penalty comes back", seed)
+		require.Equal(t, asRun+float64(penalty), g.Points, "seed %d: the whole penalty comes back", seed)
 
 		races.Points = 0
 		all := []Override{races}
@@ -43,7 +43,7 @@ func TestMoreCreditNeverGivesFewerPoints(t *testing.T) {
 				all[index[test.Test]].Points = test.Points + random.IntN(test.Max-test.Points+1)
 			}
 			ApplyOverrides(g, all)
-			require.True(t, before <= g.Points && g.Points <= g.Max, "seed %d: %d, then %d with %+v", seed, before, g.Points, all)
+			require.True(t, before <= g.Points && g.Points <= float64(g.Max), "seed %d: %g, then %g with %+v", seed, before, g.Points, all)
 		}
 		ApplyOverrides(g, nil)
 		require.Equal(t, asRun, g.Points, "seed %d", seed)

@@ -16,7 +16,7 @@ import (
 
 // A Final describes a grade that was final, or that the staff have accepted. It is never modified.
 type Final struct {
-	Points  int            `json:"points"`
+	Points  float64        `json:"points"`
 	Max     int            `json:"max,omitempty"`
 	Files   string         `json:"files,omitempty"`   // see [class.Facts.Files]
 	Commit  string         `json:"commit,omitempty"`  // "" if the files aren't from a commit, or if it is not known
@@ -81,7 +81,7 @@ func (f *Final) shareOf(test string) int {
 // isAbove reports whether the final grade is higher than a result. Platforms and the course grade convert the points, so a
 // higher maximum can lower a grade too.
 func (f *Final) isAbove(g *marks.Grade) bool {
-	return g.Points < f.Points || f.Max > 0 && g.Points*f.Max < f.Points*g.Max
+	return g.Points < f.Points || f.Max > 0 && marks.Round(g.Points*float64(f.Max)) < marks.Round(f.Points*float64(g.Max))
 }
 
 // contentsOf returns the value for [Final.Files]. A refused upload has no graded files, but a later one still differs.

@@ -67,7 +67,7 @@ func (o Old) Record() *Record {
 		r.Students[i].Basis = r.BasisOf(g)
 		if rows != nil {
 			r.Students[i].Basis.Points = rows[i].number("points")
-			r.Students[i].Basis.Withheld = rows[i].number("withheld")
+			r.Students[i].Basis.Withheld = int(rows[i].number("withheld"))
 		}
 	}
 	r.restoreWork(rows)
@@ -99,8 +99,8 @@ func (o Old) rows() (rows []oldRow) {
 	return rows
 }
 
-func (row oldRow) number(heading string) int {
-	n, _ := strconv.Atoi(row[heading]) // an empty cell is 0
+func (row oldRow) number(heading string) float64 {
+	n, _ := strconv.ParseFloat(row[heading], 64) // an empty cell is 0
 	return n
 }
 
@@ -118,8 +118,8 @@ func (row oldRow) person() people.Person {
 
 // shows reports whether the row contains the scores of a result.
 func (row oldRow) shows(g *marks.Grade) bool {
-	otherPart := func(p marks.PartScore) bool { return row.number(p.Name) != p.Points }
-	return row.number("points") == g.Points && row.number("withheld") == g.Withheld &&
+	otherPart := func(p marks.PartScore) bool { return row.number(p.Name) != p.Total() }
+	return row.number("points") == g.Points && row.number("withheld") == float64(g.Withheld) &&
 		row.wasRead() == (g.Rejection == nil || g.Rejection.Cause != marks.CauseIngest) &&
 		!slices.ContainsFunc(g.Parts, otherPart)
 }

@@ -27,12 +27,12 @@ func requireSums(t *testing.T, g *marks.Grade, when string) {
 		withheld += p.Withheld
 	}
 	if g.Corrected != nil {
-		points -= g.Corrected.Points
+		points -= int(g.Corrected.Points)
 	}
 	if g.Lateness != nil {
-		points -= g.Lateness.Points
+		points -= int(g.Lateness.Points)
 	}
-	require.Equal(t, [2]int{points, withheld}, [2]int{g.Points, g.Withheld},
+	require.Equal(t, [2]int{points, withheld}, [2]int{int(g.Points), g.Withheld},
 		"points and withheld points of the submission %s", when)
 }
 
@@ -51,7 +51,7 @@ func undecidedGrade(lab *marks.Lab) *marks.Grade {
 // corrected submission are made once, however often the decisions are applied.
 func TestDecide(t *testing.T) {
 	g := undecidedGrade(markstest.Toy())
-	require.Equal(t, []int{1, 6}, []int{g.Points, g.Withheld}, "4 - 1 - 2 points")
+	require.Equal(t, []int{1, 6}, []int{int(g.Points), g.Withheld}, "4 - 1 - 2 points")
 	decide := func(test string, points int) Override {
 		return Override{Student: "ada", Test: test, Points: points, Reason: "it counts", By: "staff"}
 	}
@@ -70,7 +70,7 @@ func TestDecide(t *testing.T) {
 		for range 3 { // each report applies them again
 			ApplyOverrides(g, tc.overrides)
 			requireSums(t, g, tc.when)
-			require.Equal(t, []int{tc.points, tc.withheld}, []int{g.Points, g.Withheld},
+			require.Equal(t, []int{tc.points, tc.withheld}, []int{int(g.Points), g.Withheld},
 				"points and withheld points %s", tc.when)
 		}
 	}

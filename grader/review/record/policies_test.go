@@ -99,7 +99,7 @@ func TestTheBetterResultIsChosenAfterWaivers(t *testing.T) {
 		ApplyOverrides(g, []Override{tc.override})
 		for _, got := range []*marks.Grade{g, g.Choice.Candidates[0].Scores} {
 			require.Equal(t, []any{"7", tc.counts, tc.points, tc.withheld},
-				[]any{got.ID, got.Base, got.Points, got.Withheld}, tc.name)
+				[]any{got.ID, got.Base, int(got.Points), got.Withheld}, tc.name)
 		}
 		ApplyOverrides(g, nil)
 		require.Equal(t, before, g, "%s, undone", tc.name)
@@ -144,8 +144,8 @@ func requireBounds(t *testing.T, g *marks.Grade, when string) {
 		within(part.Points, part.Withheld, part.Max)
 		most += part.Max
 	}
-	within(g.Points, g.Withheld, most)
-	within(g.Regular(), 0, g.Max)
+	within(int(g.Points), g.Withheld, most)
+	within(int(g.Regular()), 0, g.Max)
 }
 
 // The staff alternate between making a decision in a stored report and grading again with other settings.

@@ -33,7 +33,7 @@ func TestRoster(t *testing.T) {
 	// Each grade has another number of points, so that a mixed-up one shows.
 	grade := func(points int, student string, who ...people.Person) *marks.Grade {
 		c := marks.Score(lab, marks.Submitted{Student: student}, marks.Plan{Runs: 1}, nil, all, nil)
-		c.Points = points
+		c.Points = float64(points)
 		c.People = who
 		return c
 	}
@@ -228,7 +228,7 @@ func TestRoster(t *testing.T) {
 			}
 			var got []line
 			for _, c := range roster.each(lab, tc.grades) {
-				got = append(got, line{student: c.Student, points: c.Points, withheld: c.Withheld})
+				got = append(got, line{student: c.Student, points: int(c.Points), withheld: c.Withheld})
 			}
 			require.Equal(t, tc.want, got)
 		})
@@ -314,7 +314,7 @@ func TestSimilarNamesAreOnlyProposed(t *testing.T) {
 					require.Zero(t, g.Points)
 					unclear = append(unclear, g.Student)
 				}
-				sum += g.Points
+				sum += int(g.Points)
 			}
 			require.Equal(t, tc.unclear, unclear)
 			handIns := make(map[int]string)
@@ -336,7 +336,7 @@ func TestSimilarNamesAreOnlyProposed(t *testing.T) {
 			for _, g := range agreed.each(lab, grades) {
 				require.Zero(t, g.Withheld)
 				if n--; n >= 0 {
-					require.Equal(t, 7, g.Points, g.Student)
+					require.Equal(t, 7.0, g.Points, g.Student)
 				}
 			}
 		})

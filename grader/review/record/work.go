@@ -13,7 +13,7 @@ import (
 
 // A Work describes files that have earned points in this report. It is never modified.
 type Work struct {
-	Points int            `json:"points"`
+	Points float64        `json:"points"`
 	Parts  map[string]int `json:"parts"` // the points of each part that earned any
 
 	// StubFunctions lists the functions in those parts that were still stubs.

@@ -30,7 +30,7 @@ func lostAfter(versions ...version) []string {
 		g := marks.Score(lab, marks.Submitted{Student: "ada"}, marks.Plan{}, nil, nil, nil)
 		v.a.Name, v.b.Name = "0A", "0B"
 		g.Parts = []marks.PartScore{v.a, v.b}
-		g.Points = v.a.Points + v.b.Points - v.late
+		g.Points = float64(v.a.Points + v.b.Points - v.late)
 		if v.rule != "" {
 			g.Choice = &marks.Choice{Rule: v.rule, Candidates: make([]marks.Candidate, 1)}
 		}

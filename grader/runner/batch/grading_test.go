@@ -33,14 +33,14 @@ func lateSubmission(t *testing.T) *submission {
 func TestLatePointsAreSubtractedOnce(t *testing.T) {
 	s := lateSubmission(t)
 	var points [][2]int
-	s.SoFar = func(g *marks.Grade) { points = append(points, [2]int{g.Points, g.Other.Points}) }
+	s.SoFar = func(g *marks.Grade) { points = append(points, [2]int{int(g.Points), int(g.Other.Points)}) }
 	p := &prepared{on: marks.Reference, sub: &intake.Submission{}}
 	results := marks.Results{"TestSells1A": {{Verdict: marks.Pass}}}
 	for range 3 {
 		s.reportSoFar(p, results)
 	}
 	last := s.describe(marks.Together(s.Lab.Counts, s.ownGrade, s.score(p, results)))
-	points = append(points, [2]int{last.Points, last.Other.Points})
+	points = append(points, [2]int{int(last.Points), int(last.Other.Points)})
 	for i, got := range points {
 		require.Equal(t, [2]int{7 - 2, 5 - 2}, got,
 			"points on the student's own files and on the reference, in report %d of 4", i+1)
@@ -64,6 +64,6 @@ func TestFaultsOfTheCourseCostNoPoints(t *testing.T) {
 	grades, err := g.Grade(t.Context(), ada, func(*marks.Grade) error { return nil })
 	require.NoError(t, err)
 	require.NotEmpty(t, grades[0].Broken)
-	require.Equal(t, []int{0, grades[0].Max}, []int{grades[0].Points, grades[0].Withheld},
+	require.Equal(t, []int{0, grades[0].Max}, []int{int(grades[0].Points), grades[0].Withheld},
 		"points and withheld points without a hidden suite")
 }

@@ -57,7 +57,7 @@ func TestCredit(t *testing.T) {
 			if tc.want == marks.Pass {
 				points = 1
 			}
-			require.Equal(t, []int{points, points, points}, []int{test.Points, grade.Parts[0].Points, grade.Points})
+			require.Equal(t, []int{points, points, points}, []int{test.Points, grade.Parts[0].Points, int(grade.Points)})
 		})
 	}
 }
@@ -72,7 +72,7 @@ func TestCreditAfterADataRace(t *testing.T) {
 		made[1] = race
 		g := &Grading{Lab: lab, Plan: marks.Plan{Runs: 10}}
 		grade := g.credit(marks.Score(lab, marks.Submitted{}, g.Plan, nil, marks.Results{"TestX": made}, nil))
-		require.Equal(t, want, grade.Points, "%d of 10 runs", runs)
+		require.Equal(t, float64(want), grade.Points, "%d of 10 runs", runs)
 		require.Equal(t, want > 0, grade.Parts[0].Races() != "")
 	}
 }
@@ -128,7 +128,7 @@ time.Sleep(time.Millisecond)
 	grades, err := g.Grade(ctx, []intake.Source{{Student: "ada", Path: dir}}, func(*marks.Grade) error { return nil })
 	require.NoError(t, err)
 	require.NoError(t, ctx.Err(), "the grading did not end")
-	require.Equal(t, 10, grades[0].Points)
+	require.Equal(t, 10.0, grades[0].Points)
 }
 
 // The runs on the student's own files may use the whole time, unless the result on the reference

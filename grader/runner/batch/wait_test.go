@@ -56,5 +56,5 @@ func TestLostChunksAreRequeuedDespiteSoFar(t *testing.T) {
 	grades, err := g.Grade(t.Context(), []intake.Source{ada}, func(*marks.Grade) error { return nil })
 	require.NoError(t, err)
 	require.Positive(t, queue.lost)
-	require.Equal(t, 10, grades[0].Points)
+	require.Equal(t, 10.0, grades[0].Points)
 }

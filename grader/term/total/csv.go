@@ -4,11 +4,11 @@ import (
 	"bytes"
 	"encoding/csv"
 	"io"
-	"math"
 	"slices"
 	"strconv"
 
 	"distlabs/grader/internal/format"
+	"distlabs/grader/marks"
 	"distlabs/grader/term"
 )
 
@@ -37,7 +37,7 @@ func Write(w io.Writer, t *term.Term, rows []*Row, added Added) error {
 		for i, most := range maximums {
 			points := ""
 			if row.Points[i] != nil {
-				points = strconv.FormatFloat(math.Round(*row.Points[i]*100)/100, 'f', -1, 64)
+				points = strconv.FormatFloat(marks.Round(*row.Points[i]), 'f', -1, 64)
 			}
 			cells = append(cells, points, strconv.Itoa(most))
 		}

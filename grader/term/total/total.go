@@ -131,8 +131,8 @@ func (row *Row) scoreIn(lab *term.Lab, all []*term.Student, o Options) score {
 			note(s.Open)
 			total.known = false
 		case found && !s.Missing:
-			total.points += *cmp.Or(s.ByHand, new(float64(s.Points)))
-			total.deducted += float64(s.Deducted)
+			total.points += *cmp.Or(s.ByHand, &s.Points)
+			total.deducted += s.Deducted
 			if s.Note != "" {
 				note(s.Note)
 			}

@@ -31,7 +31,7 @@ func gradesOf(t *testing.T, o Options, first, second []review.Standing) (rows []
 }
 
 func has(points int, p people.Person) review.Standing {
-	return review.Standing{Student: p.Name, Person: p, Points: points}
+	return review.Standing{Student: p.Name, Person: p, Points: float64(points)}
 }
 
 func TestNobodyGetsThePointsOfAnother(t *testing.T) {
