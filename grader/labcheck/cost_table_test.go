@@ -2,7 +2,6 @@ package labcheck
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 	"testing"
 
@@ -11,13 +10,14 @@ import (
 	"distlabs/grader/marks"
 	"distlabs/grader/runner"
 	"distlabs/grader/runner/runnertest"
+	"distlabs/labrpc/result"
 )
 
 // costTables lists the tests that show a table of costs.
 var costTables = []struct {
 	lab, test string
 	variants  map[string]string // by the name of a design's row; "" is the reference
-	exact     int               // the number of leading cells that don't depend on the seed
+	exact     int               // the number of leading values that don't depend on the seed
 }{
 	{
 		lab:      "lab1-clocks",
@@ -28,7 +28,7 @@ var costTables = []struct {
 		lab:      "lab5-kvraft",
 		test:     "TestCosts5T",
 		variants: map[string]string{"wound-wait": "", "optimistic": "txn-optimistic", "timestamp order": "txn-timestamp-order"},
-		exact:    4,
+		exact:    12,
 	},
 }
 
@@ -42,14 +42,16 @@ func TestCostlyTheCostTableIsTrue(t *testing.T) {
 		for design, variant := range tc.variants {
 			t.Run(tc.lab+"/"+design, func(t *testing.T) {
 				table := costTableOf(t, course, lab, tc.test, variant)
-				require.Len(t, table, 6)
-				text := strings.Join(table, "\n")
-				measured, stated := costRow(t, table, "yours"), costRow(t, table, design)
-				require.Len(t, stated, len(measured), text)
-				require.Equal(t, measured[:tc.exact], stated[:tc.exact], text)
+				require.NotNil(t, table)
+				text := strings.Join(table.Lines(), "\n")
+				require.NotRegexp(t, `.{81}`, text)
+				row := slices.IndexFunc(table.Ours, func(d result.Design) bool { return d.Name == design })
+				require.GreaterOrEqual(t, row, 0, text)
+				stated := table.Ours[row].Values
+				require.Len(t, stated, len(table.Own), text)
+				require.Equal(t, table.Cells(stated[:tc.exact]), table.Cells(table.Own[:tc.exact]), text)
 				for i := tc.exact; i < len(stated); i++ {
-					want := numberIn(t, stated[i])
-					require.InDelta(t, want, numberIn(t, measured[i]), max(0.3*want, 2), text)
+					require.InDelta(t, stated[i], table.Own[i], max(0.3*stated[i], 2), text)
 				}
 			})
 		}
@@ -57,7 +59,7 @@ func TestCostlyTheCostTableIsTrue(t *testing.T) {
 }
 
 // costTableOf returns what a test measures on a variant, or on the reference if variant is "".
-func costTableOf(t *testing.T, course *runner.Course, lab *marks.Lab, name, variant string) []string {
+func costTableOf(t *testing.T, course *runner.Course, lab *marks.Lab, name, variant string) *result.Costs {
 	test, err := lab.Test(name)
 	require.NoError(t, err)
 	variety, err := readVariants(course, lab)
@@ -71,23 +73,5 @@ func costTableOf(t *testing.T, course *runner.Course, lab *marks.Lab, name, vari
 	require.NoError(t, err)
 	results, err := course.RunTests(t.Context(), suite, []marks.Test{test}, marks.Plan{Runs: 1}, runner.NewSlots(1))
 	require.NoError(t, err)
-	return results[name][0].Measured
-}
-
-// costRow returns the cells of a design's row.
-func costRow(t *testing.T, table []string, design string) (cells []string) {
-	for _, line := range table {
-		require.LessOrEqual(t, len(line), 80)
-		if rest, ok := strings.CutPrefix(strings.TrimSpace(line), design); ok {
-			cells = strings.Fields(rest)
-		}
-	}
-	require.NotEmpty(t, cells)
-	return cells
-}
-
-func numberIn(t *testing.T, cell string) float64 {
-	number, err := strconv.ParseFloat(cell, 64)
-	require.NoError(t, err)
-	return number
+	return results[name][0].Costs
 }

@@ -47,7 +47,7 @@ func (c *Course) Check(run marks.Run, lab *marks.Lab, p *Ending) marks.Outcome {
 	for _, r := range p.Records {
 		o.Hash += r.Hash
 		o.Notes = append(o.Notes, r.Notes...)
-		o.Measured = append(o.Measured, r.Measured...)
+		o.Costs = cmp.Or(o.Costs, r.Costs)
 		for name, n := range r.Counts {
 			o.Counts[name] += n
 		}

@@ -6,6 +6,7 @@ import (
 
 	"distlabs/labrpc"
 	"distlabs/labrpc/blackbox"
+	"distlabs/labrpc/result"
 )
 
 // Quiet is the time within which idle servers must have cleaned up. A server that asks one random peer a second needs
@@ -26,13 +27,20 @@ const (
 )
 
 // costTable holds the rows of the course's three designs. A test of the course checks that they are current.
-var costTable = blackbox.CostTable{
+var costTable = result.Costs{
 	Caption: "For each write; while idle; and for a dead server that misses 30 writes:",
-	Columns: []string{"spread ms", "requests", "sent kB", "idle kB/s", "kept kB", "return kB"},
-	Ours: [][]string{
-		{"states", "220", "2", "11", "18", "0", "7"},
-		{"deltas", "85", "20", "26", "0", "0", "16"},
-		{"log", "10", "16", "21", "0", "122", "216"},
+	Measures: []result.Measure{
+		{Column: "spread ms"},
+		{Column: "requests"},
+		{Column: "sent kB"},
+		{Column: "idle kB/s"},
+		{Column: "kept kB"},
+		{Column: "return kB"},
+	},
+	Ours: []result.Design{
+		{Name: "states", Values: []float64{220, 2, 11, 18, 0, 7}},
+		{Name: "deltas", Values: []float64{85, 20, 26, 0, 0, 16}},
+		{Name: "log", Values: []float64{10, 16, 21, 0, 122, 216}},
 	},
 }
 
@@ -90,14 +98,10 @@ func (c *Cluster) MeasureCosts() {
 	idle := c.measureIdle(small.Bytes / small.Duration.Seconds())
 	spread, requests, bytes := c.measureWrites(idle)
 	kept, sent := c.measureAbsence(idle)
-	c.Measured(costTable.Lines([]string{
-		fmt.Sprint(spread.Milliseconds()),
-		blackbox.Rounded(requests),
-		blackbox.Rounded(bytes / 1000),
-		blackbox.Rounded(idle.Bytes / idle.Duration.Seconds() / 1000),
-		blackbox.Rounded(kept / 1000),
-		blackbox.Rounded(sent / 1000),
-	}))
+	table := costTable
+	idleRate := idle.Bytes / idle.Duration.Seconds()
+	table.Own = []float64{float64(spread.Milliseconds()), requests, bytes / 1000, idleRate / 1000, kept / 1000, sent / 1000}
+	c.Measured(table)
 }
 
 // measureIdle measures and checks the idle servers, which sent smallRate bytes a second when they had only one key. It

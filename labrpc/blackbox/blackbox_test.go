@@ -47,13 +47,3 @@ func TestIdleWorkIsLeftOut(t *testing.T) {
 	busy := blackbox.Work{Duration: 2 * time.Second, Requests: 25, Bytes: 700, Saves: 3}
 	require.Equal(t, blackbox.Work{Duration: 2 * time.Second, Requests: 5, Bytes: 500}, busy.Beyond(idle))
 }
-
-func TestCostTable(t *testing.T) {
-	table := blackbox.CostTable{Caption: "Costs:", Columns: []string{"ms", "kB"}, Ours: [][]string{{"our design", "3", "4"}}}
-	require.Equal(t, []string{
-		"Costs:",
-		"  design             ms         kB",
-		"  yours             1.3         13",
-		"  our design          3          4",
-	}, table.Lines([]string{blackbox.Rounded(1.26), blackbox.Rounded(12.6)}))
-}

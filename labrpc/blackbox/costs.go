@@ -1,10 +1,6 @@
 package blackbox
 
 import (
-	"fmt"
-	"math"
-	"slices"
-	"strconv"
 	"time"
 
 	"distlabs/labrpc"
@@ -58,38 +54,4 @@ func (w Work) Beyond(idle Work) Work {
 		Bytes:    max(0, w.Bytes-share*idle.Bytes),
 		Saves:    max(0, w.Saves-share*idle.Saves),
 	}
-}
-
-// A CostTable compares a student's design with the course's designs.
-type CostTable struct {
-	Caption string     // explains the columns in one line
-	Columns []string   // the headings, of at most 10 characters
-	Ours    [][]string // for each of the course's designs, its name and its cells
-}
-
-// Lines returns the table with a student's cells, for [simtest.World.Measured].
-func (t CostTable) Lines(cells []string) []string {
-	rows := [][]string{slices.Concat([]string{"design"}, t.Columns), slices.Concat([]string{"yours"}, cells)}
-	rows = append(rows, t.Ours...)
-	width := 0
-	for _, row := range rows {
-		width = max(width, len(row[0]))
-	}
-	lines := []string{t.Caption}
-	for _, row := range rows {
-		line := fmt.Sprintf("  %-*s", width, row[0])
-		for _, cell := range row[1:] {
-			line += fmt.Sprintf(" %10s", cell)
-		}
-		lines = append(lines, line)
-	}
-	return lines
-}
-
-// Rounded returns a mean with one decimal if it is below 10, and without any otherwise.
-func Rounded(mean float64) string {
-	if mean >= 10 {
-		mean = math.Round(mean)
-	}
-	return strconv.FormatFloat(math.Round(mean*10)/10, 'f', -1, 64)
 }

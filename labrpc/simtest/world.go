@@ -221,10 +221,10 @@ func (w *World) Stuck(id labrpc.NodeID) []string {
 	return diagnose.Where(int(id), w.run.mine(), true)
 }
 
-// Measured records a short table of measurements that earn no points, such as the cost of a design. If the run passes,
-// "lab test" and the student's report show these lines.
-func (w *World) Measured(lines []string) {
+// Measured records what a design costs. If the run passes, "lab test" and the student's report show the table, and
+// the class page compares everybody's rows.
+func (w *World) Measured(costs result.Costs) {
 	w.run.verdict.mu.Lock()
 	defer w.run.verdict.mu.Unlock()
-	w.run.result.Measured = lines
+	w.run.result.Costs = &costs
 }

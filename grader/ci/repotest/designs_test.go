@@ -58,14 +58,13 @@ func TestRubricsMatchTheHandoutsAndTheMutants(t *testing.T) {
 	}
 }
 
-// A model design describes each variant that was written for its part.
+// A model design describes each variant whose description names its part.
 func TestModelDesignsDescribeTheVariants(t *testing.T) {
 	for part, page := range designPages(t, "model") {
 		variants, err := filepath.Glob(filepath.Join(filepath.Dir(page), "../variants/*.variant"))
 		require.NoError(t, err)
-		replacesPart := regexp.MustCompile(`(?ms)^parts: [^\n]*\b` + part + `\b.*^-- \w+\.go --$`)
 		for _, variant := range variants {
-			if replacesPart.MatchString(runnertest.ReadText(t, variant)) {
+			if description, _, _ := strings.Cut(runnertest.ReadText(t, variant), "\n-- "); strings.Contains(description, part) {
 				require.Contains(t, runnertest.ReadText(t, page), "(../variants/"+filepath.Base(variant)+")", page)
 			}
 		}
