@@ -245,6 +245,7 @@ func (d *Disclosure) redactChoice(shown *marks.Grade) {
 	choice.Seen = nil
 	for i, c := range choice.Candidates {
 		choice.Candidates[i].Doubts = nil
+		choice.Candidates[i].Penalty, choice.Candidates[i].Free = c.Charge().Cost, c.Charge().Free // they depend on the scores
 		if c.Scores != nil {
 			choice.Candidates[i].Scores = &marks.Grade{Points: c.Scores.Points, Withheld: c.Scores.Withheld}
 		}
