@@ -15,11 +15,12 @@ func (g *Grade) IsBlank(part PartScore) bool {
 	return hasNoFiles || g.AllStubs || part.Stubs || lacksItsFiles
 }
 
-// lacksWork reports whether the submission is known to have no work on any tested part. Overrides and marks are credit
-// from the staff, so they don't count as work.
+// lacksWork reports whether the submission is known to have no work on any tested part, and no document for a marked
+// one. Overrides and marks are credit from the staff, so they don't count as work.
 func (g *Grade) lacksWork() bool {
 	hasWork := func(part PartScore) bool { return !g.IsBlank(part) || part.AsRun().Points > 0 }
-	return len(g.Parts) > 0 && g.Broken == "" && !slices.ContainsFunc(g.Parts, hasWork)
+	hasDocument := func(m Mark) bool { return m.Document != nil && !m.Document.IsMissing() }
+	return len(g.Parts) > 0 && g.Broken == "" && !slices.ContainsFunc(g.Parts, hasWork) && !slices.ContainsFunc(g.Marks, hasDocument)
 }
 
 // SpareBlank removes the charge from a submission without work, so that it uses no free days. For example, a repository
