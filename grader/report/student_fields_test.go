@@ -37,11 +37,12 @@ var studentsFields = map[string]string{
 	"Note":         `Rule Text`,
 	"NotesCount":   `Note Count Ignored`,
 	"PartScore": `Name Title Points Max Bonus Stubs Withheld Tests Worth RacePercent RaceCost FreeRaces Replaced
-		OnlyStubs Files Lacks StubFunctions Unused IsMarked Marked`,
-	"Person":    `Name`,
-	"Ref":       `ID At`,
-	"Refused":   `Path Cause Needs Lines`,
-	"Rejection": `Cause Kind Text Lines`,
+		OnlyStubs Files Lacks StubFunctions Unused IsMarked Marked RaceCredit RaceReturned`,
+	"Person":     `Name`,
+	"RaceCredit": `Points Reason`,
+	"Ref":        `ID At`,
+	"Refused":    `Path Cause Needs Lines`,
+	"Rejection":  `Cause Kind Text Lines`,
 	"TestScore": `Test Verdict Points Max Withheld Runs Passed Raced RaceCost Planned AtLeast Policy Remark Tells
 		Undisclosed Overridden Evidence Notes Costs Measured`,
 	"Costs":   `Caption Measures Own Ours`,
