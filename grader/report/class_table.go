@@ -97,6 +97,7 @@ var statuses = []status{
 	{name: "not-written", label: "did not attempt a part", has: skippedRequiredPart},
 	{name: "withheld", label: "points withheld", has: func(g *marks.Grade) bool { return g.Withheld > 0 }},
 	{name: statusNotFinal, label: "held"},
+	{name: "unmarked", label: "no mark yet", has: awaitsMark},
 	{name: "late", label: "late", has: marks.IsLate},
 	{name: statusExtension, label: "has an extension"},
 	{name: "corrected", label: "corrected", has: func(g *marks.Grade) bool { return g.Corrected != nil }},
@@ -180,7 +181,9 @@ func columnsOf(lab *marks.Lab, hasFreeDays bool) []column {
 		}
 		columns = append(columns, c)
 	}
-	columns = append(columns, column{Name: "passed", Heading: "Tests", Note: "passed", Number: true})
+	if len(lab.Parts) > 0 {
+		columns = append(columns, column{Name: "passed", Heading: "Tests", Note: "passed", Number: true})
+	}
 	if hasFreeDays {
 		columns = append(columns,
 			column{Name: "free_days_used", Heading: "Free days", Note: "used", Number: true},
@@ -257,7 +260,9 @@ func (t *studentTable) rowOf(lab *marks.Lab, g *marks.Grade) *studentRow {
 			t.choose(row, byPart, m.Name)
 		}
 	}
-	row.addCell(float64(passed), marks.Pass)
+	if len(lab.Parts) > 0 {
+		row.addCell(float64(passed), marks.Pass)
+	}
 	if included {
 		eachViolation(g, wasAttempted, func(_ string, e marks.Evidence) { t.choose(row, byRule, e.Rule) })
 	}

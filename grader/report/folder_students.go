@@ -92,7 +92,7 @@ func sortStudentFiles(dir string) (ours, added []string, err error) {
 // isStudentPage reports whether the grader writes a file with this name into a student's folder.
 func isStudentPage(name string) bool {
 	isScript, _ := filepath.Match("drawing-*.js", name)
-	return isScript || name == "index.html" || name == "handout.html" ||
+	return isScript || name == "index.html" || name == "handout.html" || name == documentsFolder ||
 		slices.ContainsFunc(studentFormats, func(f gradeFormat) bool { return f.Name == name })
 }
 

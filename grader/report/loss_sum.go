@@ -54,6 +54,9 @@ func sumOf(g *marks.Grade) []sumRow {
 	if len(rows) == 1 {
 		return nil
 	}
+	if len(g.Parts) == 0 {
+		rows = rows[1:]
+	}
 	total := sumRow{Label: "Total", Points: g.Points}
 	if marks.AndBonus(g) != "" {
 		total.Notes = notes("That is " + marks.ScoreOf(g) + ".")

@@ -18,9 +18,10 @@ function showNeighbours(data) {
 
   const students = select(data, query).filter(s => s.slug);
   const at = students.findIndex(s => s.slug === nav.dataset.student);
+  const marked = location.hash.startsWith("#document-") ? location.hash : ""; // so that the next page opens there too
   const link = (student, words, rel, key) => {
     if (!student) return;
-    const href = "../../staff/" + encodeURIComponent(student.slug) + "/index.html" + suffixOf(query);
+    const href = "../../staff/" + encodeURIComponent(student.slug) + "/index.html" + suffixOf(query) + marked;
     withKey(add(nav, "a", words + student.name, {href, rel}), key);
   };
   const selection = ["q", ...FILTERS].map(f => query.get(f)).filter(value => value).join(", ");
@@ -28,4 +29,7 @@ function showNeighbours(data) {
   link(students[at - 1], "Previous: ", "prev", "p");
   add(nav, "span", position + (selection ? " (filter: " + selection + ")" : ""), {className: "soft"});
   link(students[at + 1], "Next: ", "next", "n");
+  for (const below of document.querySelectorAll(".marking .neighbours")) { // the staff reach these after reading a document
+    below.append(...[...nav.children].slice(1).map(child => child.cloneNode(true)));
+  }
 }

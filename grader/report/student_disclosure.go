@@ -49,6 +49,7 @@ func (d *Disclosure) ForStudent(g *marks.Grade) (*marks.Grade, error) {
 	shown.Marks = slices.Clone(g.Marks) // the staff wrote the comments for the student
 	for i := range shown.Marks {
 		shown.Marks[i].Problem = ""
+		shown.Marks[i].Document = documentForStudent(shown.Marks[i].Document)
 	}
 	if shown.Corrected != nil {
 		shown.Corrected.By = ""

@@ -42,7 +42,9 @@ func writeMarkdown(w io.Writer, g *marks.Grade) error {
 		p("| %s, %s | %g / %d | |", m.Name, m.Score().Title, m.Points, m.Max)
 	}
 	fold := func(summary, body string) { p("\n<details><summary>%s</summary>\n\n%s\n\n</details>", summary, body) }
-	fold("Results of each test", codeBlock(textOf(func(p printer) { writeParts(g, p) })))
+	if len(g.Parts) > 0 {
+		fold("Results of each test", codeBlock(textOf(func(p printer) { writeParts(g, p) })))
+	}
 	if sentences := calculationOf(g); sentences != nil {
 		fold("How the points are calculated", strings.Join(sentences, "\n\n"))
 	}

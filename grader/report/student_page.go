@@ -149,7 +149,18 @@ func (v gradeView) Explanations() []*explanation {
 	if v.Prefix != "" {
 		return explainOther(v.Page.Grade)
 	}
-	return explain(v.Page.Grade)
+	return slices.DeleteFunc(explain(v.Page.Grade), func(x *explanation) bool {
+		return isOnlyDocuments(v.Grade) && (x.kind == lostToMark || x.kind == pendingMark)
+	})
+}
+
+// Sum returns the steps that lead to the total, unless the marks beside the documents say it all.
+func (v gradeView) Sum() []sumRow {
+	rows := sumOf(v.Grade)
+	if isOnlyDocuments(v.Grade) && len(rows) <= 2 { // the marks and the total
+		return nil
+	}
+	return rows
 }
 
 func (v gradeView) test(part marks.PartScore, t marks.TestScore) testView {

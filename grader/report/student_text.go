@@ -77,7 +77,11 @@ func WriteText(w io.Writer, g *marks.Grade) error {
 
 // titleOf returns the first line of a report.
 func titleOf(g *marks.Grade) string {
-	return fmt.Sprintf("%s, %s: %s; %s", format.Plain(record.NameOf(g)), g.Lab, marks.ScoreOf(g), testsOf(g))
+	title := fmt.Sprintf("%s, %s: %s", format.Plain(record.NameOf(g)), g.Lab, marks.ScoreOf(g))
+	if len(g.Parts) == 0 {
+		return title
+	}
+	return title + "; " + testsOf(g)
 }
 
 // writeSummary says if the points aren't final, and explains why points are missing.
@@ -153,6 +157,14 @@ func writeExplanation(x *explanation, p printer) {
 func writeFoot(g *marks.Grade, p printer) {
 	p("")
 	p.lines("", originOf(g)...)
+	for _, m := range g.Marks {
+		if version := versionOf(m); version != "" {
+			p.lines("", version)
+		}
+	}
+	if len(g.Parts) == 0 {
+		return
+	}
 	p.lines("", "Files graded: "+cmp.Or(strings.Join(g.Files, ", "), "none"))
 	p.lines("", fileNotesOf(g)...)
 	if g.Corrected != nil && g.Corrected.Points == 0 { // otherwise it is among the losses

@@ -30,20 +30,33 @@ func (r *Report) Signature(by string, when time.Time) string {
 	return strings.TrimSpace(text)
 }
 
-// inZone returns a result whose commits have their times in the course's zone. It doesn't change g.
+// inZone returns a result whose commits and documents have their times in the course's zone. It doesn't change g.
 func (r *Report) inZone(g *marks.Grade) *marks.Grade {
-	if g.Choice == nil || r.Zone == nil {
+	if r.Zone == nil {
 		return g
 	}
 	g = g.Clone()
-	c := g.Choice
-	c.Doubts = slices.Clone(c.Doubts)
-	times := []*time.Time{&c.ClosesAt, &c.Newer.At}
-	for i := range c.Candidates {
-		times = append(times, &c.Candidates[i].Commit.At, &c.Candidates[i].SeenAt)
+	var times []*time.Time
+	if c := g.Choice; c != nil {
+		c.Doubts = slices.Clone(c.Doubts)
+		times = append(times, &c.ClosesAt, &c.Newer.At)
+		for i := range c.Candidates {
+			times = append(times, &c.Candidates[i].Commit.At, &c.Candidates[i].SeenAt)
+		}
+		for i := range c.Doubts {
+			times = append(times, &c.Doubts[i].Date, &c.Doubts[i].OthersAt)
+		}
 	}
-	for i := range c.Doubts {
-		times = append(times, &c.Doubts[i].Date, &c.Doubts[i].OthersAt)
+	g.Marks = slices.Clone(g.Marks)
+	for i, m := range g.Marks {
+		if m.Document != nil {
+			d := new(*m.Document)
+			g.Marks[i].Document, d.Later = d, slices.Clone(d.Later)
+			times = append(times, &d.At, &d.Commit.At)
+			for j := range d.Later {
+				times = append(times, &d.Later[j].At)
+			}
+		}
 	}
 	for _, at := range times {
 		if !at.IsZero() {
