@@ -26,7 +26,7 @@ const exempt = [
   "labrpc/stage/page/elements.js",
   "labrpc/stage/page/fields.js",
   "labrpc/stage/page/focus.js",
-  "labrpc/stage/page/named.js",
+  "labrpc/stage/page/marks.js",
   "labrpc/stage/page/player.js",
   "labrpc/stage/page/rows.js",
   "labrpc/stage/page/scene.js",

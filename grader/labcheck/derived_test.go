@@ -21,12 +21,13 @@ import (
 func withDerivedStates(nodes []stopNode, names []string, steps []explore.Step, now time.Duration) []stopNode {
 	nodes = slices.Clone(nodes)
 	for i := range nodes {
-		states := make(map[string]string)
+		states, data := make(map[string]string), make(map[string]string)
 		maps.Copy(states, nodes[i].States)
+		maps.Copy(data, nodes[i].Data)
 		addTime(states, names[i], now)
 		addRequests(states, i, steps)
-		addIDs(states, steps)
-		nodes[i].States = states
+		addIDs(states, data, steps)
+		nodes[i].States, nodes[i].Data = states, data
 	}
 	return nodes
 }
@@ -65,18 +66,20 @@ var (
 
 // addIDs adds "ids", the id of each log entry in 5A, and "skipped", the index of an entry that a server has applied
 // without executing it. It handles only runs in which all requests have the same id.
-func addIDs(states map[string]string, steps []explore.Step) {
-	var ids, commands []string
+func addIDs(states, data map[string]string, steps []explore.Step) {
+	var ids []string
+	var log struct{ Terms []int }
 	for _, step := range steps {
 		if m := commandID.FindStringSubmatch(step.Summary); m != nil && step.Method == "KV.Do" && !step.Reply {
 			ids = append(ids, m[1]+"/"+m[2])
 		}
 	}
 	ids = slices.Compact(ids)
-	if len(ids) != 1 || json.Unmarshal([]byte(states["commands"]), &commands) != nil || len(commands) == 0 {
+	if len(ids) != 1 || json.Unmarshal([]byte(data["log"]), &log) != nil || len(log.Terms) == 0 {
 		return
 	}
-	states["ids"] = strings.Join(slices.Repeat(ids, len(commands)), " ")
+	ids = slices.Repeat(ids, len(log.Terms))
+	states["ids"], data["ids"] = strings.Join(ids, " "), explore.List(explore.State{}, ids, len(ids), explore.Named).Data
 	applied, _ := strconv.Atoi(states["applied"])
 	if m := keyVersion.FindStringSubmatch(states["keys"]); m != nil && m[1] == strconv.Itoa(applied-1) {
 		states["skipped"] = states["applied"] // each execution would have raised the version
@@ -85,8 +88,8 @@ func addIDs(states map[string]string, steps []explore.Step) {
 
 func TestDerivedIDs(t *testing.T) {
 	derive := func(version, secondSerial string) map[string]string {
-		states := map[string]string{"commands": `["a", "a"]`, "applied": "2", "keys": "x (version " + version + ")"}
-		addIDs(states, []explore.Step{
+		states := map[string]string{"applied": "2", "keys": "x (version " + version + ")"}
+		addIDs(states, map[string]string{"log": `{"terms": [1, 1]}`}, []explore.Step{
 			{Method: "KV.Do", Summary: "(client 7, serial 1)"},
 			{Method: "KV.Do", Summary: "(client 7, serial " + secondSerial + ")"},
 		})

@@ -49,6 +49,7 @@ type stopState struct {
 type stopNode struct {
 	Down   bool              `json:"down,omitempty"`
 	States map[string]string `json:"states,omitempty"`
+	Data   map[string]string `json:"data,omitempty"` // of some of the states
 }
 
 func lessonRunOf(reply order.Reply) *lessonRun {
@@ -62,9 +63,12 @@ func lessonRunOf(reply order.Reply) *lessonRun {
 		for i := range nodes {
 			nodes[i].Down = slices.Contains(m.Down, i)
 			if states := m.States[i]; states != nil {
-				nodes[i].States = make(map[string]string)
+				nodes[i].States, nodes[i].Data = make(map[string]string), make(map[string]string)
 				for _, s := range states {
 					nodes[i].States[s.Key] = s.Value
+					if s.Data != "" {
+						nodes[i].Data[s.Key] = s.Data
+					}
 				}
 			}
 		}
@@ -77,7 +81,7 @@ func lessonRunOf(reply order.Reply) *lessonRun {
 // other state of a node appears with the first fact that names it.
 var (
 	alwaysShown = []string{"role", "term", "lock", "successors", "stores", "time"}
-	logStates   = []string{"log", "commands", "applied", "ids"}
+	logStates   = []string{"log", "applied", "ids"}
 )
 
 // stops returns the pictures of items.
@@ -99,10 +103,13 @@ func (r *lessonRun) stops(items []string) (stops []stop, err error) {
 	for _, s := range stops {
 		named = append(named, s.About...)
 		for i := range s.Nodes {
-			s.Nodes[i].States = maps.Clone(s.Nodes[i].States)
-			maps.DeleteFunc(s.Nodes[i].States, func(key, _ string) bool {
+			isHidden := func(key, _ string) bool {
 				return !slices.Contains(shown, key) && !slices.Contains(named, stopState{i, key})
-			})
+			}
+			n := &s.Nodes[i]
+			n.States, n.Data = maps.Clone(n.States), maps.Clone(n.Data)
+			maps.DeleteFunc(n.States, isHidden)
+			maps.DeleteFunc(n.Data, isHidden)
 		}
 	}
 	return stops, nil

@@ -11,7 +11,7 @@ import (
 // each event against the history so far.
 type checker[S any] struct {
 	history History[S]
-	parse   func(string) (S, error)
+	stamp   func(numbers []uint64) S
 	check   func(h *History[S], n int) *trace.RuleError // checks event n
 }
 
@@ -25,13 +25,17 @@ func (c *checker[S]) Observe(e *trace.Event) error {
 		c.history = History[S]{}
 		return nil
 	}
-	ev, ok, err := parseEvent(e.Text, c.parse)
-	if err != nil || !ok {
-		return err
+	clock := e.Clock()
+	if clock == nil {
+		return nil
 	}
-	ev.Process = e.Node
-	ev.Trace = e.ID
-	n, err := c.history.Add(ev)
+	n, err := c.history.Add(Event[S]{
+		Process: e.Node,
+		Deed:    Deed(clock.Deed),
+		Message: clock.Message,
+		Stamp:   c.stamp(clock.Numbers),
+		Trace:   e.ID,
+	})
 	if err != nil {
 		return err
 	}
@@ -43,7 +47,7 @@ func (c *checker[S]) Observe(e *trace.Event) error {
 
 // NewLamportChecker returns a checker of [ProcessOrder] and [MessageOrder].
 func NewLamportChecker() trace.Checker {
-	return &checker[clocksapi.Stamp]{parse: parseStamp, check: checkLamport}
+	return &checker[clocksapi.Stamp]{stamp: stampOf, check: checkLamport}
 }
 
 // checkLamport checks the clock condition: event n must have a larger time than every event that happened
@@ -61,7 +65,7 @@ func checkLamport(h *History[clocksapi.Stamp], n int) *trace.RuleError {
 
 // NewVectorChecker returns a checker of [HappensBefore].
 func NewVectorChecker() trace.Checker {
-	return &checker[clocksapi.Vector]{parse: parseVector, check: checkVector}
+	return &checker[clocksapi.Vector]{stamp: vectorOf, check: checkVector}
 }
 
 // checkVector checks [HappensBefore] for event n. The vector of an earlier event must be smaller than that of n if the

@@ -1,6 +1,9 @@
 package clockstest
 
 import (
+	"regexp"
+	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -17,11 +20,26 @@ func observe(c trace.Checker, story string) (line string, err error) {
 		line = strings.TrimSpace(line)
 		process, text, _ := strings.Cut(line, ": ")
 		e := trace.Event{ID: int64(i + 1), Kind: trace.LogLine, Node: int(process[0] - '0'), Key: byTheTest, Text: text}
+		if deed, stamp, isEvent := strings.Cut(text, " at "); isEvent {
+			e.Payload = clockEvent(deed, stamp).Payload()
+		}
 		if err := c.Observe(&e); err != nil {
 			return line, err
 		}
 	}
 	return "", nil
+}
+
+// clockEvent returns an event of a story, such as "send m1" at "(2,0)".
+func clockEvent(what, stamp string) (e trace.ClockEvent) {
+	deed, message, _ := strings.Cut(what, " m")
+	e.Deed = deed
+	e.Message, _ = strconv.ParseInt(message, 10, 64) // a tick has none
+	for _, digits := range regexp.MustCompile(`\d+`).FindAllString(stamp, -1) {
+		n, _ := strconv.ParseUint(digits, 10, 64)
+		e.Numbers = append(e.Numbers, n)
+	}
+	return e
 }
 
 func TestLamportChecker(t *testing.T) {
@@ -45,7 +63,6 @@ func TestLamportChecker(t *testing.T) {
 			1: receive m1 at 3 (process 1)`},
 		{"other lines are ignored", "", "", `
 			0: tick at 1 (process 0)
-			0: ticket at 0 (process 0)
 			0: sent you a letter`},
 		{"a new history", "", "", `
 			0: tick at 9 (process 0)
@@ -137,17 +154,9 @@ func TestVectorChecker(t *testing.T) {
 	}
 }
 
-// The checkers must not ignore events that they cannot parse, nor messages that were
-// never sent.
-func TestCheckersRejectUnreadableEvents(t *testing.T) {
-	for _, story := range []string{"0: tick at noon", "0: send at 1 (process 0)", "1: receive m7 at 2 (process 1)"} {
-		_, err := observe(NewLamportChecker(), story)
-		require.Error(t, err, story)
-	}
-	for _, story := range []string{"0: tick at 1 (process 0)", "0: tick at (1,x)", "0: send m1"} {
-		_, err := observe(NewVectorChecker(), story)
-		require.Error(t, err, story)
-	}
+func TestCheckersRejectAMessageThatWasNeverSent(t *testing.T) {
+	_, err := observe(NewLamportChecker(), "1: receive m7 at 2 (process 1)")
+	require.Error(t, err)
 }
 
 // A clock may print what it does. The checkers ignore these lines.
@@ -232,17 +241,27 @@ func TestCheckLess(t *testing.T) {
 	}
 }
 
-func TestEventRoundTrip(t *testing.T) {
-	for _, e := range []Event[clocksapi.Vector]{
-		{Deed: Tick, Stamp: clocksapi.Vector{1, 0, 12}},
-		{Deed: Send, Message: 3, Stamp: clocksapi.Vector{7}},
-		{Deed: Receive, Message: 10, Stamp: nil},
-	} {
-		got, ok, err := parseEvent(writeEvent(e, e.Stamp.String()), parseVector)
-		require.NoError(t, err)
-		require.True(t, ok)
-		require.Equal(t, e, got)
-	}
+// A clock may return its own slice and change it later. The checker must see what it returned.
+func TestALineKeepsItsTimestamp(t *testing.T) {
+	v := clocksapi.Vector{1, 0, 12}
+	line := lineOf(Event[clocksapi.Vector]{Deed: Send, Message: 3, Stamp: v}, v.String(), false)
+	v[0]++
+	require.Equal(t, "send m3 at (1,0,12)", line.Text)
+	require.Equal(t, clocksapi.Vector{1, 0, 12}, vectorOf(line.Clock().Numbers))
+
+	s := clocksapi.Stamp{Time: 5, Process: -1}
+	line = lineOf(Event[clocksapi.Stamp]{Deed: Tick, Stamp: s}, s.String(), false)
+	require.Equal(t, s, stampOf(line.Clock().Numbers))
+}
+
+func TestALongVectorShowsWhereItDiffers(t *testing.T) {
+	zeros, ones := make(clocksapi.Vector, 300), slices.Repeat(clocksapi.Vector{1}, 300)
+	sparse, dense := slices.Clone(zeros), slices.Clone(ones)
+	sparse[7], dense[299] = 2, 0
+	require.Equal(t, "(all 300 entries are 0)", stampText(zeros, nil))
+	require.Equal(t, "(entry 7 = 2, the other 299 are 0)", stampText(sparse, nil))
+	require.Equal(t, "(entry 7 = 0, the other 299 are 0)", stampText(zeros, sparse))
+	require.Equal(t, "(entry 0 = 1, entry 1 = 1, entry 2 = 1, entry 299 = 0, and 296 more)", stampText(dense, ones))
 }
 
 func TestCheckCount(t *testing.T) {

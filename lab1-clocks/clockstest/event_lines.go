@@ -2,10 +2,12 @@ package clockstest
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 
 	"distlabs/lab1-clocks/clocksapi"
+	"distlabs/labrpc/trace"
 )
 
 const (
@@ -15,54 +17,64 @@ const (
 	byTheTest = "clock"
 )
 
-// writeEvent returns an event as a log line, such as "send m3 at 5 (process 1)". Package trace reads these
-// lines too, to draw the messages.
-func writeEvent[S any](e Event[S], stamp string) string {
-	if e.Deed == Tick {
-		return string(e.Deed) + " at " + stamp
+// lineOf returns the log line of an event, such as "send m3 at 5 (process 1)". stamp is the timestamp as text.
+func lineOf[S any](e Event[S], stamp string, isCarried bool) trace.Event {
+	text := string(e.Deed) + " at " + stamp
+	if e.Deed != Tick {
+		text = string(e.Deed) + " m" + strconv.FormatInt(e.Message, 10) + " at " + stamp
 	}
-	return string(e.Deed) + " m" + strconv.FormatInt(e.Message, 10) + " at " + stamp
-}
-
-// parseEvent parses a log line of writeEvent. It returns false for other lines.
-func parseEvent[S any](line string, parse func(string) (S, error)) (e Event[S], ok bool, err error) {
-	what, stamp, _ := strings.Cut(line, " at ")
-	deed, message, _ := strings.Cut(what, " ")
-	switch e.Deed = Deed(deed); e.Deed {
-	case Tick:
-	case Send, Receive:
-		if e.Message, err = strconv.ParseInt(strings.TrimPrefix(message, "m"), 10, 64); err != nil {
-			return e, false, fmt.Errorf("log line %q has no message: %w", line, err)
+	clock := trace.ClockEvent{Deed: string(e.Deed), Message: e.Message, IsCarried: isCarried, Stamp: stamp}
+	switch s := any(e.Stamp).(type) {
+	case clocksapi.Stamp:
+		clock.Numbers = []uint64{s.Time, uint64(s.Process)}
+	case clocksapi.Vector:
+		clock.Numbers = s
+		if len(s) > mostEntries {
+			clock.Stamp = stampText(s, nil)
 		}
-	default:
-		return e, false, nil
 	}
-	if e.Stamp, err = parse(stamp); err != nil {
-		return e, false, fmt.Errorf("log line %q has no timestamp: %w", line, err)
-	}
-	return e, true, nil
+	return trace.Event{Kind: trace.LogLine, Key: byTheTest, Text: text, Payload: clock.Payload()}
 }
 
-func parseStamp(s string) (out clocksapi.Stamp, err error) {
-	_, err = fmt.Sscanf(s, "%d (process %d)", &out.Time, &out.Process)
-	return out, err
+// stampOf and vectorOf return the timestamp in the numbers of a [trace.ClockEvent].
+func stampOf(numbers []uint64) clocksapi.Stamp {
+	return clocksapi.Stamp{Time: numbers[0], Process: int(numbers[1])}
 }
 
-func parseVector(s string) (out clocksapi.Vector, err error) {
-	entries, ok := strings.CutPrefix(s, "(")
-	entries, closed := strings.CutSuffix(entries, ")")
-	if !ok || !closed {
-		return nil, fmt.Errorf("%q is not a vector", s)
+func vectorOf(numbers []uint64) clocksapi.Vector { return numbers }
+
+// mostEntries is the length of the longest vector that messages and pictures write in full.
+const mostEntries = 16
+
+// stampText returns a timestamp for a message or a picture. Of a long vector, it lists the entries that differ from those
+// of other, and then those that aren't 0: "(entry 0 = 2, entry 7 = 1, the other 298 are 0)".
+func stampText(stamp, other any) string {
+	const mostListed = 4
+	v, _ := stamp.(clocksapi.Vector)
+	if len(v) <= mostEntries {
+		return fmt.Sprint(stamp)
 	}
-	if entries == "" {
-		return nil, nil
-	}
-	for entry := range strings.SplitSeq(entries, ",") {
-		n, err := strconv.ParseUint(entry, 10, 64)
-		if err != nil {
-			return nil, err
+	o, _ := other.(clocksapi.Vector)
+	var differing, positive []int
+	for p, n := range v {
+		switch {
+		case p < len(o) && o[p] != n:
+			differing = append(differing, p)
+		case n > 0:
+			positive = append(positive, p)
 		}
-		out = append(out, n)
 	}
-	return out, nil
+	listed := append(differing, positive...)
+	rest := fmt.Sprintf("the other %d are 0", len(v)-len(listed))
+	switch {
+	case len(listed) == 0:
+		rest = fmt.Sprintf("all %d entries are 0", len(v))
+	case len(listed) > mostListed:
+		listed, rest = listed[:mostListed], fmt.Sprintf("and %d more", len(v)-mostListed)
+	}
+	var parts []string
+	for _, p := range slices.Sorted(slices.Values(listed)) {
+		parts = append(parts, fmt.Sprintf("entry %d = %d", p, v[p]))
+	}
+	return "(" + strings.Join(append(parts, rest), ", ") + ")"
 }

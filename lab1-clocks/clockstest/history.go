@@ -1,14 +1,18 @@
 package clockstest
 
-import "fmt"
+import (
+	"fmt"
+
+	"distlabs/labrpc/trace"
+)
 
 // A Deed is the kind of an event.
 type Deed string
 
 const (
-	Tick    Deed = "tick"    // inside a process
-	Send    Deed = "send"    // of a message
-	Receive Deed = "receive" // of a message, which may be received twice or never
+	Tick    Deed = trace.ClockTick    // inside a process
+	Send    Deed = trace.ClockSend    // of a message
+	Receive Deed = trace.ClockReceive // of a message, which may be received twice or never
 )
 
 // An Event is an event of a process with its timestamp.
@@ -21,7 +25,9 @@ type Event[S any] struct {
 }
 
 // String describes an event, such as "process 1 sent message 3 with the timestamp (0,5,2)".
-func (e Event[S]) String() string { return fmt.Sprintf("%s with the timestamp %v", e.what(), e.Stamp) }
+func (e Event[S]) String() string {
+	return fmt.Sprintf("%s with the timestamp %s", e.what(), stampText(e.Stamp, nil))
+}
 
 func (e Event[S]) what() string {
 	what := "had an event"

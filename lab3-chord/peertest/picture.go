@@ -2,30 +2,33 @@ package peertest
 
 import (
 	"slices"
-	"strings"
 
 	"distlabs/labrpc"
+	"distlabs/labrpc/explore"
 )
 
 // The number of items that a state lists.
 const (
 	fewItems  = 8
-	mostItems = 1000 // in the last picture, which picks those that the violation names
+	mostItems = 1000 // in the last picture, which picks those that the violation marks
 )
 
-// Items returns the value of a state that is a list, or "" if the list is empty.
-func (w *World) Items(items []string) string {
-	most := fewItems
+// MostItems returns the number of items that a state should list now.
+func (w *World) MostItems() int {
 	if w.IsLastLook() {
-		most = mostItems
+		return mostItems
 	}
-	if len(items) > most {
-		items = append(slices.Clip(items[:most]), "…")
-	}
-	return strings.Join(items, ", ")
+	return fewItems
 }
 
-// Set is like [List], but sorts the nodes and lists each of them once.
-func Set(nodes []labrpc.NodeID) string {
-	return List(slices.Compact(slices.Sorted(slices.Values(nodes))))
+// Listing returns a state whose value is the [List] of some nodes. A violation can mark each of them.
+func Listing[N int | labrpc.NodeID](s explore.State, nodes []N) explore.State {
+	s = explore.List(s, nodes, len(nodes), explore.Named)
+	s.Value = List(nodes)
+	return s
+}
+
+// Set is like [Listing], but sorts the nodes and lists each of them once.
+func Set(s explore.State, nodes []labrpc.NodeID) explore.State {
+	return Listing(s, slices.Compact(slices.Sorted(slices.Values(nodes))))
 }

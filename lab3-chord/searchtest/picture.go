@@ -1,7 +1,6 @@
 package searchtest
 
 import (
-	"cmp"
 	"fmt"
 	"reflect"
 	"slices"
@@ -29,13 +28,13 @@ func (h *Hub) states(p labrpc.NodeID) []explore.State {
 
 // states returns a servent's neighbours, its files and its last search.
 func (o *Overlay) states(p labrpc.NodeID) []explore.State {
-	neighbours := explore.State{Key: "neighbours", Value: peertest.List(o.Graph[p]), Source: setByTheTest}
+	neighbours := peertest.Listing(explore.State{Key: neighboursState, Source: setByTheTest}, o.Graph[p])
 	if o.players[p] == nil {
 		if o.servents[p] == nil {
 			return nil
 		}
-		neighbours.Value = peertest.List(slices.Sorted(slices.Values(o.servents[p].Neighbours())))
-		neighbours.Source = ""
+		own := slices.Sorted(slices.Values(o.servents[p].Neighbours()))
+		neighbours = peertest.Listing(explore.State{Key: neighboursState}, own)
 	}
 	return append([]explore.State{neighbours}, o.files(p)...)
 }
@@ -45,7 +44,7 @@ func (n *Tiers) states(p labrpc.NodeID) []explore.State {
 	if int(p) < len(n.Graph) {
 		children := registered(n.supernodes[p])
 		children.Known = true
-		neighbours := explore.State{Key: "neighbours", Value: peertest.List(n.Graph[p]), Known: true, Source: setByTheTest}
+		neighbours := peertest.Listing(explore.State{Key: neighboursState, Known: true, Source: setByTheTest}, n.Graph[p])
 		return append([]explore.State{neighbours, children}, n.files(p)...)
 	}
 	if n.nodes[p] == nil {
@@ -55,19 +54,29 @@ func (n *Tiers) states(p labrpc.NodeID) []explore.State {
 	if q, ok := n.nodes[p].Supernode(); ok {
 		supernode = fmt.Sprint(q)
 	}
-	return append([]explore.State{{Key: "supernode", Value: supernode}}, n.files(p)...)
+	return append([]explore.State{{Key: supernodeState, Value: supernode}}, n.files(p)...)
 }
 
 const setByTheTest = "set by the test"
 
+// The states that violations mark.
+const (
+	neighboursState = "neighbours"
+	registeredState = "registered peers"
+	supernodeState  = "supernode"
+	sharesState     = "shares"
+	foundState      = "found"
+)
+
 // registered returns the peers whose files an index or a supernode holds.
 func registered(index any) explore.State {
-	state := explore.State{Key: "registered peers", Value: simtest.NotFound}
+	state := explore.State{Key: registeredState, Value: simtest.NotFound}
 	isCatalogue := func(t reflect.Type) bool {
 		return simtest.Holds[chordapi.File](t) && simtest.Holds[labrpc.NodeID](t)
 	}
 	if field, ok := simtest.FindField(index, "file", isCatalogue); ok {
-		state.Value, state.Source = peertest.Set(simtest.ValuesIn[labrpc.NodeID](field.Value)), field.Source()
+		state.Source = field.Source()
+		state = peertest.Set(state, simtest.ValuesIn[labrpc.NodeID](field.Value))
 	}
 	return state
 }
@@ -90,22 +99,28 @@ func (w *SearchWorld) files(p labrpc.NodeID) (states []explore.State) {
 	if w.isBrief {
 		return nil
 	}
-	var names []string
+	var names []explore.Item
 	for _, item := range w.shares[p].Items {
-		names = append(names, fmt.Sprintf("%q", item.File.Name))
+		names = append(names, explore.Item{Name: item.File.Name, Text: fmt.Sprintf("%q", item.File.Name)})
+	}
+	list := func(s explore.State, items []explore.Item) explore.State {
+		return explore.List(s, items, w.MostItems(), func(i explore.Item) explore.Item { return i })
 	}
 	if names != nil {
-		states = append(states, explore.State{Key: "shares", Value: w.Items(names), Known: true, Source: setByTheTest})
+		states = append(states, list(explore.State{Key: sharesState, Known: true, Source: setByTheTest}, names))
 	}
 	if r := w.results[p].Load(); r != nil {
-		var found []string
+		var found []explore.Item
 		for _, hit := range r.hits {
-			found = append(found, fmt.Sprintf("%q at %d", hit.File.Name, hit.Owner))
+			found = append(found, explore.Item{Name: hitText(hit.File.Name, hit.Owner)})
 		}
-		slices.SortFunc(found, strings.Compare)
+		slices.SortFunc(found, func(a, b explore.Item) int { return strings.Compare(a.Name, b.Name) })
 		states = append(states,
 			explore.State{Key: "searched for", Value: fmt.Sprintf("%q", r.query), Known: true},
-			explore.State{Key: "found", Value: cmp.Or(w.Items(found), "nothing"), Known: true})
+			list(explore.State{Key: foundState, Value: "nothing", Known: true}, found))
 	}
 	return states
 }
+
+// hitText returns the name of a hit in the list of what a search has found.
+func hitText(file string, owner labrpc.NodeID) string { return fmt.Sprintf("%q at %d", file, owner) }

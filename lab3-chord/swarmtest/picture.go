@@ -15,6 +15,13 @@ import (
 	"distlabs/labrpc/simtest"
 )
 
+// The states that violations mark.
+const (
+	missingState  = "Missing"
+	unchokedState = "unchoked"
+	trackedState  = "tracked peers"
+)
+
 // states returns a peer's chunks and the neighbours that it has unchoked, or the peers that the tracker knows.
 func (s *Swarm) states(p labrpc.NodeID) []explore.State {
 	var states []explore.State
@@ -28,12 +35,12 @@ func (s *Swarm) states(p labrpc.NodeID) []explore.State {
 	case peer == nil:
 		return nil
 	case s.isBrief:
-		states = []explore.State{{Key: "Missing", Value: fmt.Sprint(peer.Missing())}}
+		states = []explore.State{{Key: missingState, Value: fmt.Sprint(peer.Missing())}}
 	default:
 		states = s.chunks(peer.Chunk, "")
-		states = append(states, explore.State{Key: "Missing", Value: fmt.Sprint(peer.Missing()), Known: true})
+		states = append(states, explore.State{Key: missingState, Value: fmt.Sprint(peer.Missing()), Known: true})
 	}
-	return append(states, explore.State{Key: "unchoked", Value: peertest.List(s.openTo(p)), Source: source})
+	return append(states, peertest.Listing(explore.State{Key: unchokedState, Source: source}, s.openTo(p)))
 }
 
 // chunks describes the chunks that a peer has.
@@ -123,9 +130,10 @@ func (r *announceResult) String() string {
 
 // tracked returns the peers that a tracker holds, in all its swarms.
 func tracked(tracker any) explore.State {
-	state := explore.State{Key: "tracked peers", Value: simtest.NotFound, Known: true}
+	state := explore.State{Key: trackedState, Value: simtest.NotFound, Known: true}
 	if field, ok := simtest.FindField(tracker, "swarm", simtest.Holds[labrpc.NodeID]); ok {
-		state.Value, state.Source = peertest.Set(simtest.ValuesIn[labrpc.NodeID](field.Value)), field.Source()
+		state.Source = field.Source()
+		state = peertest.Set(state, simtest.ValuesIn[labrpc.NodeID](field.Value))
 	}
 	return state
 }

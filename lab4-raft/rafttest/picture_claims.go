@@ -80,11 +80,13 @@ func (c *claim) states(isLast bool) []explore.State {
 	}
 	log := unreadLog("")
 	if c.hasLog {
-		at := func(i raftapi.Index) (raftapi.Term, string) { return c.entries[i].term, c.entries[i].text(nil) }
-		log = ShownLog{Base: c.base, Last: c.last, At: at, Source: explore.Claimed}.States(isLast)
+		at := func(i raftapi.Index) (raftapi.Term, []string) { return c.entries[i].term, c.entries[i].texts(nil) }
+		shown := ShownLog{Base: c.base, BaseTerm: c.entries[c.base].term, Last: c.last, At: at, Source: explore.Claimed}
+		log = shown.State(isLast)
 	}
-	return append([]explore.State{
+	return []explore.State{
 		{Key: "role", Value: c.role, Source: explore.Claimed},
 		{Key: "term", Value: fmt.Sprint(c.term), Source: explore.Claimed},
-	}, log...)
+		log,
+	}
 }

@@ -16,91 +16,99 @@ import (
 // The number of entries that a picture has of each log: the last ones.
 const (
 	fewEntries  = 12
-	mostEntries = 1000 // in the last picture, which picks those that the violation names
+	mostEntries = 1000 // in the last picture, which picks those that the violation marks
 )
 
 // A ShownLog is a log for a picture.
 type ShownLog struct {
-	Base   raftapi.Index // the last index in the snapshot
-	Last   raftapi.Index
-	At     func(raftapi.Index) (term raftapi.Term, command string) // the term is 0 if the entry isn't known
-	Source string                                                  // see [explore.State]
+	Base     raftapi.Index // the last index in the snapshot
+	BaseTerm raftapi.Term  // 0 if it isn't known
+	Last     raftapi.Index
+	At       func(raftapi.Index) (term raftapi.Term, commands []string) // the term is 0 if the entry isn't known
+	Source   string                                                     // see [explore.State]
 }
 
-// States returns the two states that draw the log. The first is a text such as "snapshot up to 2, terms 1 1 2" or
-// "entries up to 240, terms … 5 5 6". The second has the commands of the same entries as JSON.
-func (l ShownLog) States(isLast bool) []explore.State {
+// LogData is the data of the state "log", from which a picture draws the log.
+type LogData struct {
+	Base     raftapi.Index  `json:"base"`
+	BaseTerm raftapi.Term   `json:"baseTerm,omitempty"`
+	From     raftapi.Index  `json:"from"` // the index before the first of Terms
+	Terms    []raftapi.Term `json:"terms"`
+	Commands [][]string     `json:"commands"` // of the same entries
+}
+
+// State returns the state that draws the log. Its value is a text such as "snapshot up to 2, terms 1 1 2" or "entries up
+// to 240, terms … 5 5 6".
+func (l ShownLog) State(isLast bool) explore.State {
 	most := fewEntries
 	if isLast {
 		most = mostEntries
 	}
-	first := max(l.Base, l.Last-most) + 1
-	var parts, terms []string
-	commands := []string{}
-	for i := first; i <= l.Last; i++ {
-		term, command := l.At(i)
-		terms, commands = append(terms, fmt.Sprint(term)), append(commands, command)
+	log := LogData{Base: l.Base, BaseTerm: l.BaseTerm, From: max(l.Base, l.Last-most), Terms: []raftapi.Term{}}
+	for i := log.From + 1; i <= l.Last; i++ {
+		term, commands := l.At(i)
+		log.Terms, log.Commands = append(log.Terms, term), append(log.Commands, commands)
 	}
+	data, _ := json.Marshal(log) // strings and numbers have no errors
+	return explore.State{Key: "log", Value: log.String(), Data: string(data), Known: true, Source: l.Source}
+}
+
+func (l LogData) String() string {
+	var parts []string
 	if l.Base > 0 {
 		parts = append(parts, fmt.Sprintf("snapshot up to %d", l.Base))
 	}
-	switch list := strings.Join(terms, " "); {
-	case first > l.Base+1:
-		parts = append(parts, fmt.Sprintf("entries up to %d, terms … %s", l.Last, list))
-	case len(terms) == 1:
+	switch list := strings.Trim(fmt.Sprint(l.Terms), "[]"); {
+	case l.From > l.Base:
+		parts = append(parts, fmt.Sprintf("entries up to %d, terms … %s", l.From+len(l.Terms), list))
+	case len(l.Terms) == 1:
 		parts = append(parts, "term "+list)
-	case len(terms) > 1:
+	case len(l.Terms) > 1:
 		parts = append(parts, "terms "+list)
 	}
-	list, _ := json.Marshal(commands) // strings have no errors
-	return []explore.State{
-		{Key: "log", Value: cmp.Or(strings.Join(parts, ", "), "empty"), Known: true, Source: l.Source},
-		{Key: "commands", Value: string(list), Known: true, Source: l.Source},
-	}
+	return cmp.Or(strings.Join(parts, ", "), "empty")
 }
 
-// unreadLog returns the states of a log that can't be drawn. The picture shows why, unless it is "".
-func unreadLog(why string) []explore.State {
-	return []explore.State{{Key: "log", Value: why, Known: true}, {Key: "commands", Known: true}}
-}
+// unreadLog returns the state of a log that can't be drawn. The picture shows why, unless it is "".
+func unreadLog(why string) explore.State { return explore.State{Key: "log", Value: why, Known: true} }
 
-// text returns an entry's command for a picture. commandText may be nil.
-func (a entry) text(commandText func(any) string) string {
+// texts returns an entry's commands for a picture. commandTexts may be nil.
+func (a entry) texts(commandTexts func(any) []string) []string {
 	switch {
 	case a.config != nil && isJoint(a.config):
-		return "C_old,new"
+		return []string{"C_old,new"}
 	case a.config != nil:
-		return "C_new"
+		return []string{"C_new"}
 	case a.command == nil:
-		return ""
-	case commandText != nil:
-		return shortened(commandText(a.command))
+		return nil
+	case commandTexts != nil:
+		return commandTexts(a.command)
 	}
-	return bareText(a.command)
+	return []string{bareText(a.command)}
 }
 
-// states returns the states of a saved log.
-func (i *image) states(commandText func(any) string, isLast bool) []explore.State {
-	at := func(index raftapi.Index) (raftapi.Term, string) {
+// state returns the state of a saved log.
+func (i *image) state(commandTexts func(any) []string, isLast bool) explore.State {
+	at := func(index raftapi.Index) (raftapi.Term, []string) {
 		e, _ := i.at(index)
-		return e.term, e.text(commandText)
+		return e.term, e.texts(commandTexts)
 	}
-	log := ShownLog{Base: i.base, Last: i.base + len(i.log), At: at, Source: explore.OnDisk}
+	log := ShownLog{Base: i.base, BaseTerm: i.baseTerm, Last: i.base + len(i.log), At: at, Source: explore.OnDisk}
 	if isLast {
-		return log.States(true)
+		return log.State(true)
 	}
 	if i.shown == nil {
-		i.shown = log.States(false)
+		i.shown = new(log.State(false))
 	}
-	return i.shown
+	return *i.shown
 }
 
-// logInMemory returns the states of the log in a server's struct, or nil if it isn't clear which field holds it. The
+// logInMemory returns the state of the log in a server's struct, or false if it isn't clear which field holds it. The
 // server must not have taken a snapshot.
-func logInMemory(rf raftapi.Raft, isLast bool) []explore.State {
+func logInMemory(rf raftapi.Raft, isLast bool) (_ explore.State, ok bool) {
 	field, ok := simtest.FindField(rf, "log", isLog)
 	if !ok {
-		return nil
+		return explore.State{}, false
 	}
 	var entries []reflect.Value
 	for _, v := range inOrder(field.Value) {
@@ -111,11 +119,11 @@ func logInMemory(rf raftapi.Raft, isLast bool) []explore.State {
 	if len(entries) > 0 && entryIn(entries[0]).term <= 0 {
 		entries = entries[1:] // a placeholder for index 0
 	}
-	at := func(i raftapi.Index) (raftapi.Term, string) {
+	at := func(i raftapi.Index) (raftapi.Term, []string) {
 		e := entryIn(entries[i-1])
-		return e.term, e.text(nil)
+		return e.term, e.texts(nil)
 	}
-	return ShownLog{Last: len(entries), At: at, Source: field.Source()}.States(isLast)
+	return ShownLog{Last: len(entries), At: at, Source: field.Source()}.State(isLast), true
 }
 
 // inOrder returns the elements of a slice, or those of a map in the order of their keys.

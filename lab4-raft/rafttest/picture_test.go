@@ -64,9 +64,9 @@ func TestALongLogIsDecodedOnlyWhenItIsNeeded(t *testing.T) {
 }
 
 func TestTheTextOfALog(t *testing.T) {
-	at := func(i raftapi.Index) (raftapi.Term, string) { return 1 + i/14, "" }
+	at := func(i raftapi.Index) (raftapi.Term, []string) { return 1 + i/14, nil }
 	text := func(base, last raftapi.Index, isLast bool) string {
-		return ShownLog{Base: base, Last: last, At: at}.States(isLast)[0].Value
+		return ShownLog{Base: base, Last: last, At: at}.State(isLast).Value
 	}
 	require.Equal(t, "empty", text(0, 0, false))
 	require.Equal(t, "term 1", text(0, 1, false))
@@ -106,11 +106,13 @@ func TestTheLogIsFoundInMemory(t *testing.T) {
 		"log.entries":   spare,
 		"state.entries": &nested{toApply: nil, state: &state{map[int]*own{2: {term: 3}, 1: {1, "a"}}}},
 	} {
-		states := logInMemory(rf, false)
-		require.Equal(t, map[string]string{"log": "terms 1 3", "commands": `["a",""]`}, valuesOf(states))
-		require.Equal(t, "your field "+field, states[0].Source)
+		state, _ := logInMemory(rf, false)
+		require.Equal(t, "terms 1 3", state.Value)
+		require.JSONEq(t, `{"base": 0, "from": 0, "terms": [1, 3], "commands": [["a"], null]}`, state.Data)
+		require.Equal(t, "your field "+field, state.Source)
 	}
-	require.Nil(t, logInMemory(&unclear{a: nil, b: nil}, false))
+	_, isFound := logInMemory(&unclear{a: nil, b: nil}, false)
+	require.False(t, isFound)
 }
 
 // A reporter is a server that has only GetState.

@@ -19,13 +19,20 @@ import (
 // The number of keys that a picture lists for each server.
 const (
 	fewKeys  = 12
-	mostKeys = 1000 // in the last picture, which picks those that the violation names
+	mostKeys = 1000 // in the last picture, which picks those that the violation marks
 )
 
 // The number of clients on a host whose calls a picture shows.
 const (
 	fewCalls    = 6 // that haven't returned; the last picture has all of them
 	mostResults = 3
+)
+
+// The states that violations mark.
+const (
+	keysState   = "keys"
+	placesState = "places of shards, with versions"
+	waitsState  = "waits for"
 )
 
 // The sources of states that the test sets.
@@ -89,48 +96,56 @@ func (o Options) observer() *rafttest.Observer {
 		servers = append(servers, p)
 	}
 	observer := rafttest.NewObserver(rafttest.CheckerOptions{Servers: servers, Machines: o.Servers + o.More})
-	observer.CommandText, observer.ShowsConfigs, observer.OmitsApplied = entryText, o.changes, true
+	observer.CommandTexts, observer.ShowsConfigs, observer.OmitsApplied = entryTexts, o.changes, true
 	observer.SkipsLongLogs = true // lab 4's checkers decode each Save anyway, but lab 5's don't
 	return observer
 }
 
-// entryText returns the clients' commands in an entry, whatever type the student has wrapped them in.
-func entryText(entry any) string {
-	var texts []string
+// entryTexts returns the clients' commands in an entry, whatever type the student has wrapped them in.
+func entryTexts(entry any) (texts []string) {
 	for _, c := range commandsIn(entry) {
-		texts = append(texts, c.String())
+		texts = append(texts, loggedText(c))
 	}
 	if texts == nil && entry != nil {
-		return fmt.Sprint(entry)
+		return []string{loggedText(entry)}
 	}
-	return strings.Join(texts, ", ")
+	return texts
+}
+
+// loggedText returns a command as the picture of a log shows it.
+func loggedText(command any) string {
+	text := fmt.Sprint(command)
+	if short := fmt.Sprintf("%.60s", text); short != text {
+		return short + "…"
+	}
+	return text
 }
 
 // serviceStates describes what a server's State has returned. The keys of the placement service are the places of shards.
 func serviceStates(state kvapi.State, arePlaces, isLast bool) []explore.State {
-	name, most := "keys", fewKeys
+	keys, most := explore.State{Key: keysState, Value: "none"}, fewKeys
 	if arePlaces {
-		name = "places of shards, with versions"
+		keys.Key = placesState
 	}
 	if isLast {
 		most = mostKeys
 	}
-	var texts []string
-	for _, key := range slices.Sorted(maps.Keys(state.Data)) {
-		if len(texts) == most {
-			texts = append(texts, "…")
-			break
-		}
+	describe := func(key string) explore.Item {
 		v := state.Data[key]
 		if arePlaces {
-			texts = append(texts, fmt.Sprintf("%s: %s (%d)", strings.TrimPrefix(key, "shard"), v.Value, v.Version))
-		} else {
-			texts = append(texts, kvapi.KeyText(key)+" = "+held(v))
+			text := strings.TrimPrefix(key, "shard") + ": " + v.Value
+			return explore.Item{Name: key, Text: text, Remark: fmt.Sprint(v.Version)}
 		}
+		name := kvapi.KeyText(key)
+		if v.Version == 0 {
+			return explore.Item{Name: name, Text: name + " = " + held(v)}
+		}
+		text := fmt.Sprintf("%s = %q", name, shortened(v.Value))
+		return explore.Item{Name: name, Text: text, Remark: fmt.Sprint("version ", v.Version)}
 	}
 	return []explore.State{
 		{Key: "applied", Value: fmt.Sprint(state.Index)},
-		{Key: name, Value: cmp.Or(strings.Join(texts, ", "), "none")},
+		explore.List(keys, slices.Sorted(maps.Keys(state.Data)), most, describe),
 	}
 }
 
@@ -163,7 +178,7 @@ func (c *Cluster) calls(host int) []explore.State {
 		results = append(results, fmt.Sprintf("client %d's %.60v → %s", k.number, command, resultOf(command, result)))
 	}
 	return []explore.State{
-		{Key: "waits for", Value: cmp.Or(strings.Join(running, ", "), "none")},
+		{Key: waitsState, Value: cmp.Or(strings.Join(running, ", "), "none")},
 		{Key: "last results", Value: strings.Join(results, ", "), Known: true},
 	}
 }
@@ -197,14 +212,15 @@ func (l *Log) states(isLast bool) []explore.State {
 	if l.leader == l.id {
 		role = "leader"
 	}
-	at := func(i raftapi.Index) (raftapi.Term, string) {
+	at := func(i raftapi.Index) (raftapi.Term, []string) {
 		e := l.entries[i-l.base-1]
-		return e.Term, fmt.Sprintf("%.60s", entryText(e.Command))
+		return e.Term, entryTexts(e.Command)
 	}
-	return append([]explore.State{
+	return []explore.State{
 		{Key: "role", Value: role, Source: playsRaft},
 		{Key: "term", Value: fmt.Sprint(l.term), Source: playsRaft},
-	}, rafttest.ShownLog{Base: l.base, Last: l.last(), At: at, Source: playsRaft}.States(isLast)...)
+		rafttest.ShownLog{Base: l.base, Last: l.last(), At: at, Source: playsRaft}.State(isLast),
+	}
 }
 
 // picture returns the calls of the clerks, or what a scripted server has received and replied. All goroutines must be
@@ -248,7 +264,7 @@ func (p *Play) calls() []explore.State {
 		}
 	}
 	return []explore.State{
-		{Key: "waits for", Value: cmp.Or(strings.Join(running, ", "), "none")},
+		{Key: waitsState, Value: cmp.Or(strings.Join(running, ", "), "none")},
 		{Key: "last call that returned", Value: returned},
 	}
 }

@@ -34,7 +34,7 @@ func TestTraceHasOnlyChangedStates(t *testing.T) {
 		{ID: 4, Kind: trace.State, Key: "coordinator", Value: "3"},
 	}}
 	s := Scheduler{changes: []trace.Event{{Cause: 1, Kind: trace.State, Key: "coordinator", Value: "process 4"}}}
-	short, _, _ := s.Trace(run, nil, nil)
+	short, _, _ := s.Trace(run, nil, nil, nil)
 	var values []string
 	for _, e := range short.Events {
 		if e.Kind == trace.State {

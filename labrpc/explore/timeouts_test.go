@@ -109,7 +109,7 @@ func TestStoryHasTheTimeoutsThatANodeActedOn(t *testing.T) {
 			var r recording
 			c.run(&r)
 			whole := trace.Trace{Header: trace.Header{Nodes: []string{"a", "b", "c"}}, Events: r.events}
-			short, _, _ := new(Scheduler).Trace(whole, nil, nil)
+			short, _, _ := new(Scheduler).Trace(whole, nil, nil, nil)
 			var got []string
 			for _, step := range Story(short) {
 				got = append(got, strings.Join(step.Sentences(), "; "))

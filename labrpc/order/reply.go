@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"distlabs/labrpc/about"
 	"distlabs/labrpc/explore"
 	"distlabs/labrpc/result"
 	"distlabs/labrpc/trace"
@@ -58,6 +59,9 @@ type Footage struct {
 	Fields   *trace.Fields      `json:"fields,omitempty"`   // set with Request.Watch; positions refer to the steps
 	Evidence []explore.Step     `json:"evidence,omitempty"` // the messages that show the failure
 	Cycle    []trace.Dependency `json:"cycle,omitempty"`    // that of the failure
+	Marks    []about.Mark       `json:"marks,omitempty"`    // those of the failure, and the nodes that it names
+
+	IsNoticedLater bool `json:"noticed_later,omitempty"` // the steps go on after the failure's time
 }
 
 // A Shortening is the part of a reply that [Request.Shrink] asks for.

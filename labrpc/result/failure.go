@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"distlabs/labrpc/about"
 	"distlabs/labrpc/trace"
 )
 
@@ -92,7 +93,10 @@ type Failure struct {
 
 	Async bool `json:"-"` // see [trace.Rule.Async]; only the process that made the run needs it
 
-	Cycle []trace.Dependency `json:"-"` // see [trace.RuleError.Cycle]; only the pictures need it
+	// Only the pictures need these; see [trace.RuleError].
+	Marks          []about.Mark       `json:"-"`
+	Cycle          []trace.Dependency `json:"-"`
+	IsNoticedLater bool               `json:"-"` // the run went on after At
 }
 
 // Headline returns the rule, the time and what happened.

@@ -14,9 +14,12 @@ import (
 
 // remarkOn defines a function that returns the remark on three servers. The first two have an entry of term 1, and the
 // first one leads term 3.
-const remarkOn = `window.remarkOn = (thirdLog) => {
-	const server = (role, log) => ({ states: { role, term: "3", log, applied: "0" } });
-	const nodes = [server("leader", "term 1"), server("follower", "term 1"), server("follower", thirdLog)];
+const remarkOn = `window.remarkOn = (thirdTerm) => {
+	const server = (role, term) => ({
+		states: { role, term: "3", log: "…", applied: "0" },
+		data: { log: JSON.stringify({ base: 0, from: 0, terms: [term] }) },
+	});
+	const nodes = [server("leader", 1), server("follower", 1), server("follower", thirdTerm)];
 	return sceneOf({ names: ["server 0", "server 1", "server 2"], moments: [{ nodes }], messages: [] }, 0).remark;
 };
 `
@@ -28,28 +31,28 @@ func TestRemarkOnAnEntryOfAnEarlierTerm(t *testing.T) {
 	html := fmt.Sprintf(`<!doctype html><meta charset="utf-8"><script>%s</script>`, stage.With(remarkOn))
 	require.NoError(t, os.WriteFile(page, []byte(html), 0o644))
 	p := b.Open(t, browsertest.FileURL(page, ""), 800, 600)
-	require.Regexp(t, "2 of 3 servers.*another leader overwrites", p.Eval(`remarkOn("term 2")`))
-	require.Regexp(t, "3 of 3 servers, so no leader can overwrite it", p.Eval(`remarkOn("term 1")`))
+	require.Regexp(t, "2 of 3 servers.*another leader overwrites", p.Eval(`remarkOn(2)`))
+	require.Regexp(t, "3 of 3 servers, so no leader can overwrite it", p.Eval(`remarkOn(1)`))
 }
 
 // A project may report states that have the same names as Raft's. The picture lists them instead of drawing a log.
 func TestStatesOfAProject(t *testing.T) {
-	const factsOf = `window.factsOf = (states) =>
-		Object.keys(sceneOf({ names: ["node 0"], moments: [{ nodes: [{ states }] }], messages: [] }, 0).nodes[0].facts).join();`
+	const factsOf = `window.factsOf = (states, data) => Object.keys(
+		sceneOf({ names: ["node 0"], moments: [{ nodes: [{ states, data }] }], messages: [] }, 0).nodes[0].facts).join();`
 	b := browsertest.Open(t)
 	page := filepath.Join(t.TempDir(), "page.html")
 	html := fmt.Sprintf(`<!doctype html><meta charset="utf-8"><script>%s</script>`, stage.With(factsOf))
 	require.NoError(t, os.WriteFile(page, []byte(html), 0o644))
 	p := b.Open(t, browsertest.FileURL(page, ""), 800, 600)
 	require.Equal(t, "log,commands,vote", p.Eval(`factsOf({ log: "a b", commands: "put x", vote: "yes" })`))
-	require.Equal(t, "", p.Eval(`factsOf({ log: "snapshot up to 2, terms 1 2", commands: '["x"]', vote: "none" })`))
+	require.Equal(t, "", p.Eval(`factsOf({ log: "term 1", vote: "none" }, { log: '{"base":0,"from":0,"terms":[1]}' })`))
 }
 
 // A screen reader can't see colours and borders, so each entry of a log has words for them.
 func TestSpokenLogs(t *testing.T) {
 	const draw = `const stage = newStage(document.querySelector("main"));
 		window.draw = (commit) => stage.show({ nodes: [{ name: "server 0", log: {
-			base: 1, from: 1, terms: [1, 1, 2], commands: ["x", "x"], ids: ["id 7", "id 7"], skipped: 3, commit,
+			base: 1, from: 1, terms: [1, 1, 2], commands: [["x"], ["x"]], ids: ["id 7", "id 7"], skipped: 3, commit,
 		} }] });`
 	page := filepath.Join(t.TempDir(), "page.html")
 	html := fmt.Sprintf(`<!doctype html><meta charset="utf-8"><style>%s</style><main></main><script>%s</script>`,
@@ -74,7 +77,10 @@ func TestSpokenLogs(t *testing.T) {
 
 // raftStage draws a leader, a crashed server and a vote request. All three are buttons, as in lab debug.
 const raftStage = `
-const server = (role, down, act) => ({ down, acts: [act], states: { role, term: "2", log: "terms 1 2", applied: "1" } });
+const server = (role, down, act) => ({
+	down, acts: [act], states: { role, term: "2", log: "terms 1 2", applied: "1" },
+	data: { log: '{"base":0,"from":0,"terms":[1,2]}' },
+});
 const stage = newStage(document.querySelector("main"), { toggle() {}, deliver() {} });
 const scene = sceneOf({
 	names: ["server 0", "server 1"],

@@ -238,10 +238,14 @@ func opensAtTheFirstEvidence(t *testing.T, b *browsertest.Browser) {
 // The tests of logical clocks hand most messages over without the network. Each of their events is a step.
 func playsLogicalClocks(t *testing.T, b *browsertest.Browser) {
 	tr := trace.Trace{Header: trace.Header{Nodes: []string{"process 0", "process 1"}}}
-	for i, text := range []string{"tick at (1,0)", "send m1 at (2,0)", "receive m1 at (0,1)"} {
+	for i, clock := range []trace.ClockEvent{
+		{Deed: trace.ClockTick, Stamp: "(1,0)"},
+		{Deed: trace.ClockSend, Message: 1, Stamp: "(2,0)"},
+		{Deed: trace.ClockReceive, Message: 1, Stamp: "(0,1)"},
+	} {
 		at := time.Duration(i) * time.Millisecond
 		tr.Events = append(tr.Events,
-			trace.Event{ID: int64(i + 1), At: at, Kind: trace.LogLine, Node: i / 2, Key: "clock", Text: text})
+			trace.Event{ID: int64(i + 1), At: at, Kind: trace.LogLine, Node: i / 2, Payload: clock.Payload()})
 	}
 	tr.Events = append(tr.Events,
 		trace.Event{ID: 4, At: 3 * time.Millisecond, Kind: trace.Violation, Node: trace.Nobody, Key: "HappensBefore"})
@@ -253,11 +257,11 @@ func playsLogicalClocks(t *testing.T, b *browsertest.Browser) {
 	file, _ := savePage(t, tr, trace.HTMLOptions{States: states, Fields: fields, Evidence: []int64{2, 3}})
 	p := b.Open(t, browsertest.FileURL(file, ""), 1200, 800)
 	p.Click("#moment")
-	require.Equal(t, "process 0 → process 1: m1, timestamp (2,0)", p.Text("#picture .evidence li"))
+	require.Equal(t, "process 0 → process 1: message 1, timestamp (2,0)", p.Text("#picture .evidence li"))
 	require.Contains(t, p.Text(".said"), "3 of 3, 0.003 s", "the time of the violation")
 	p.Key("ArrowLeft")
-	p.Until(`document.querySelector(".said").textContent.includes("Process 0: send m1 at (2,0).")`)
-	p.Until(`document.querySelector("#picture .message:not(.cited) text")?.textContent === "m1"`)
+	p.Until(`document.querySelector(".said").textContent.includes("Process 0: send message 1 at (2,0).")`)
+	p.Until(`document.querySelector("#picture .message:not(.cited) text")?.textContent === "message 1"`)
 	require.Contains(t, p.Text("#variables"), "two")
 	p.Key("ArrowLeft")
 	require.Contains(t, p.Text("#variables"), "one")
@@ -271,6 +275,7 @@ func showsAMoment(t *testing.T, b *browsertest.Browser) {
 	for _, e := range tr.Events {
 		if e.Kind == trace.Deliver {
 			state := trace.Event{Kind: trace.State, Node: 0, Cause: e.ID, Key: "log", Value: "terms 1 2"}
+			state.Payload = trace.Rendered(`{"base":0,"from":0,"terms":[1,2]}`)
 			states = append(states, state)
 			break
 		}

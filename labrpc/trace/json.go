@@ -108,10 +108,12 @@ type eventLine struct {
 	From *int   `json:"from,omitempty"` // written for every message, also for node 0
 	To   *int   `json:"to,omitempty"`
 	Load string `json:"payload,omitempty"`
+
+	Logical *ClockEvent `json:"clock,omitempty"`
 }
 
 func lineOfEvent(e *Event, payloadMax int) eventLine {
-	line := eventLine{Event: *e, Load: render(e.Payload, payloadMax)}
+	line := eventLine{Event: *e, Load: render(e.Payload, payloadMax), Logical: e.Clock()}
 	if _, ok := e.Payload.(summarizer); ok {
 		line.Label = e.Summary(labelMax)
 	}
@@ -164,8 +166,13 @@ func (t *Trace) parseEvent(line []byte) error {
 	if e.From < Nobody || e.To < Nobody {
 		return fmt.Errorf("event %d has an invalid node: it goes from node %d to node %d", in.ID, e.From, e.To)
 	}
-	if in.Load != "" {
+	switch {
+	case in.Logical != nil:
+		e.Payload = in.Logical
+	case in.Load != "":
 		e.Payload = Rendered(in.Load)
+	default:
+		addOlderClock(&e, t.Events)
 	}
 	t.Events = append(t.Events, e)
 	return nil

@@ -97,3 +97,25 @@ func FuzzRead(f *testing.F) {
 		require.Empty(t, cmp.Diff(got, second))
 	})
 }
+
+// The first file is in the format of version 0.23, in which a logical clock's event has only a text.
+func TestAClocksMessagesAreFoundInOlderFiles(t *testing.T) {
+	file := `{"schema":2}
+{"id":1,"kind":"log","node":0,"key":"clock","text":"send m1 at (1,0)"}
+{"id":2,"kind":"log","node":1,"key":"clock","text":"receive m1 at (1,1)"}
+{"id":3,"kind":"log","node":0,"cause":1,"key":"clock","text":"send m2 at (2,0)"}
+{"id":4,"kind":"send","node":0,"cause":3,"from":0,"to":1,"method":"Process.Receive"}
+{"id":5,"kind":"deliver","node":1,"cause":4,"from":0,"to":1,"method":"Process.Receive"}
+{"id":6,"kind":"log","node":1,"cause":5,"key":"clock","text":"receive m2 at (2,2)"}
+`
+	for range 2 {
+		tr, err := trace.Read(strings.NewReader(file))
+		require.NoError(t, err)
+		require.Equal(t, map[int64]*trace.Event{2: &tr.Events[0]}, trace.Handovers(tr.Events))
+		require.Equal(t, "(1,0)", tr.Events[0].Clock().Stamp)
+
+		var today strings.Builder
+		require.NoError(t, trace.Write(&today, tr.Header, tr.Events))
+		file = strings.ReplaceAll(today.String(), `"key":"clock",`, "") // so that the text doesn't help
+	}
+}

@@ -224,7 +224,7 @@ func (h Header) what(e *Event, payloadMax int) string {
 	if e.Text != "" {
 		add("%s", clean(e.Text))
 	}
-	if e.Payload != nil {
+	if e.Payload != nil && e.Clock() == nil {
 		add("%s", clean(render(e.Payload, payloadMax)))
 	}
 	return strings.Join(words, "  ")

@@ -6,17 +6,17 @@
 const main = document.querySelector("main");
 const sections = ["story", "question", "without", "with", "yours"];
 
-// beside turns a state into the note beside its node. A state with an entry here needs no table. If a node has
+// beside turns a state and its data into the note beside its node. A state with an entry here needs no table. If a node has
 // several of these states, the first one is shown.
 const beside = {
   stores: (value) => value,
   time: (value) => `clock: ${value}`,
   request: (value) => `waits for no. ${value}`,
   vote: (value) => (value === "none" ? "disk: no vote" : `disk: vote for ${value.replace("server ", "")}`),
-  configuration: (value) => value.replace(/\[([\d ]+)\]/g, (_, list) => rangeOf(list.split(" ").map(Number))),
+  configuration: (value, data) => data?.parts.map(rangeOf).join(" and ") ?? value,
   result: (value) => `returns ${value}`,
   wants: (value) => `wants ${value}`,
-  keys: (value) => (value === "none" ? 'x = ""' : value.replace(/ \(version \d+\)/, "")),
+  keys: (value, data) => data?.items.map((item) => item.text).join(", ") ?? (value === "none" ? 'x = ""' : value),
   "waits for": (value) => (value === "none" ? "" : "waits"),
 };
 
@@ -57,13 +57,13 @@ const hasTables = columns.length > 0 || pictures.stops[0].nodes.some((n) => n.st
 function adapt(node, id, stop) {
   const { states = {} } = stop.nodes[id], about = (stop.about ?? []).filter((f) => f.node === id).map((f) => f.key);
   const noted = Object.keys(beside).find((k) => k in states);
-  if (noted) node.note = [node.down && "down", beside[noted](states[noted])].filter(Boolean).join(", ");
+  if (noted) node.note = [node.down && "down", beside[noted](states[noted], node.data[noted])].filter(Boolean).join(", ");
   node.note ||= node.name.replace(/ \d+$/, "").replace("host", "client");
   node.facts = Object.fromEntries(columns.filter((k) => k in node.facts).map((k) => [k, node.facts[k]]));
   node.changed = about;
-  if (states.ids) Object.assign(node.log, { ids: states.ids.split(" ").map((id) => `id ${id}`), skipped: Number(states.skipped) });
+  if (states.ids) Object.assign(node.log, { ids: node.data.ids.items.map((id) => `id ${id.name}`), skipped: Number(states.skipped) });
   node.links = node.links.filter((link) => link.next);
-  if (about.includes("fingers")) node.links.push(...states.fingers.split(", ").map((to) => ({ to: Number(to), kind: "finger" })));
+  if (about.includes("fingers")) node.links.push(...node.data.fingers.items.map(({ name }) => ({ to: Number(name), kind: "finger" })));
   const joinsRing = pictures.stops.some((s) => (s.nodes[id].states?.successors ?? "none") !== "none");
   node.aside = joinsRing && (4 * id / stop.nodes.length) % 2 === 1; // at the left or right, a note below would cover the ring
 }

@@ -51,7 +51,7 @@ type Schedule interface {
 	Steps() []explore.Step
 	Choices() []explore.Step
 	Now() time.Duration
-	Trace(whole trace.Trace, kept []int64, states []trace.Event) (trace.Trace, []int64, []trace.Event)
+	Trace(whole trace.Trace, kept, later []int64, states []trace.Event) (trace.Trace, []int64, []trace.Event)
 }
 
 // Select returns the facts of a watched run that has failed, or nil.

@@ -75,23 +75,56 @@ func (r *Run) ShortTrace(evidence []int64, states []trace.Event) (short trace.Tr
 	whole := r.Trace
 	kept := slices.Concat(evidence, r.timeoutsWithChanges(whole.Events))
 	kept = slices.DeleteFunc(kept, func(id int64) bool { return r.event(id) == nil })
+	var later []int64
 	if f := r.Failure; f != nil && r.failedAfterSchedule() {
-		// A long wait for convergence would bury the schedule. Any other failure needs the messages that led to it.
+		// A long wait for convergence would bury the schedule, so only its cited messages remain. Any other failure needs
+		// the messages that led to it.
 		if f.IsStall() {
+			later = r.laterMessages(evidence)
 			kept = slices.DeleteFunc(kept, func(id int64) bool { return r.event(id).At > r.Schedule.Now() })
 		} else if last := cmp.Or(r.ViolatingEvent, r.LastEvent); last > 0 {
 			kept = append(kept, last)
 		}
 	}
-	slices.Sort(kept)
-	kept = slices.Compact(kept)
-	short, renumbered, observed := r.Schedule.Trace(whole, kept, states)
+	short, renumbered, observed := r.Schedule.Trace(whole, kept, later, states)
+	kept = slices.Compact(slices.Sorted(slices.Values(slices.Concat(kept, later))))
 	for i, id := range renumbered {
 		if slices.Contains(evidence, kept[i]) {
 			ids = append(ids, id)
 		}
 	}
 	return short, ids, observed
+}
+
+// laterMessages returns the evidence about messages that follows the schedule, with the events that sent them.
+func (r *Run) laterMessages(evidence []int64) (ids []int64) {
+	for _, id := range evidence {
+		e := r.event(id)
+		if e == nil || e.At <= r.Schedule.Now() || e.Method == "" {
+			continue
+		}
+		ids = append(ids, id)
+		if e.Kind != trace.Send && r.event(e.Cause) != nil {
+			ids = append(ids, e.Cause)
+		}
+	}
+	return ids
+}
+
+// StepsIn returns the first event of each step of [Run.Story] in a result of [Run.ShortTrace], whose evidence may have
+// added further steps.
+func (r *Run) StepsIn(short trace.Trace) (ids []int64) {
+	steps, _, _ := r.Story()
+	all := explore.Story(short)
+	for _, step := range steps {
+		i := slices.IndexFunc(all, func(s explore.StoryStep) bool { return s.At == step.At && s.Text == step.Text })
+		if i < 0 {
+			return nil
+		}
+		ids = append(ids, all[i].Event)
+		all = all[i+1:]
+	}
+	return ids
 }
 
 // event returns the event with an ID, or nil if the trace doesn't hold it.

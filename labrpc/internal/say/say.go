@@ -54,9 +54,14 @@ func Sentence(words string) string { return strings.ToUpper(words[:1]) + words[1
 // NodesIn returns the nodes that a text names, by their names or as "node 3", in the order of the text.
 func NodesIn(text string, names []string) (nodes []int) {
 	positions := make(map[int]int)
+	lower := strings.ToLower(text)
 	for node, name := range names {
+		numbered := fmt.Sprint("node ", node)
+		if name == "" || !strings.Contains(lower, strings.ToLower(name)) && !strings.Contains(lower, numbered) {
+			continue // a ring may have thousands of nodes
+		}
 		pattern := regexp.QuoteMeta(name)
-		if numbered := fmt.Sprint("node ", node); !slices.Contains(names, numbered) {
+		if !slices.Contains(names, numbered) {
 			pattern += "|" + numbered
 		}
 		if at := regexp.MustCompile(`(?i)\b(?:` + pattern + `)\b`).FindStringIndex(text); at != nil {

@@ -65,7 +65,7 @@ export function fieldList(fields, node, before, now, { goTo, onPlace }) {
   const list = document.createElement("ul");
   list.className = "fields";
   for (const [name, { old, last }] of [...values].sort(([, a], [, b]) => b.recency - a.recency)) {
-    const changed = old !== last && !!(old || last.place);
+    const changed = old ? old.value !== last.value : !!last.place;
     if ((!last.value || last.value === notShown) && !changed) continue; // it disappeared earlier
     const row = addTo(list, "li", undefined, changed ? "changed" : ""), line = addTo(row, "div");
     addToggle(line, name, row, (box) => addHistory(box, changes.filter((c) => c.field === name), last));

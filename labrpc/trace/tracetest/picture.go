@@ -31,7 +31,7 @@ func LastPicture(diagram []byte) ([]Node, error) {
 	var page struct {
 		Nodes, Words []string
 		Violation    int
-		States       [][5]int
+		States       [][6]int
 		Down         []int
 		Events       []struct {
 			ID   int
