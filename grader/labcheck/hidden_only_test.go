@@ -5,6 +5,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -144,10 +145,24 @@ func partsNamedBy(lab *marks.Lab, m recipe.Mutant) (parts []string) {
 	return parts
 }
 
-// foundBy runs the public and further tests of a mutant's parts, and returns the first failure. The public tests that
-// the mutant names and its entry in knownFailures run first, because they usually fail at once. A hidden-only mutant
-// gets only the default seeds in the other tests, which is enough to notice an outdated line.
+// findings holds the results of [foundBy] by binary and mutant, because two sweeps over the mutants need them.
+var findings sync.Map
+
+// foundBy is [searchAsStudent], unless an earlier call has the result.
 func foundBy(t *testing.T, lab *marks.Lab, bin testprocess.Binary, public map[string]bool, m recipe.Mutant) finding {
+	key := [2]string{bin.Path, m.Name}
+	if found, ok := findings.Load(key); ok {
+		return found.(finding)
+	}
+	found := searchAsStudent(t, lab, bin, public, m)
+	findings.Store(key, found)
+	return found
+}
+
+// searchAsStudent runs the public and further tests of a mutant's parts, and returns the first failure. The public
+// tests that the mutant names and its entry in knownFailures run first, because they usually fail at once. A hidden-only
+// mutant gets only the default seeds in the other tests, which is enough to notice an outdated line.
+func searchAsStudent(t *testing.T, lab *marks.Lab, bin testprocess.Binary, public map[string]bool, m recipe.Mutant) finding {
 	named := slices.DeleteFunc(slices.Clone(m.CaughtBy), func(test string) bool { return !public[test] })
 	if len(named) > 0 {
 		if found := failureForStudents(t, bin, named); found.text != "" {
