@@ -122,7 +122,7 @@ func printLab(lab *marks.Lab, course *settings.Course) {
 		fmt.Printf("  %s: %s, %s\n", part.Name, pointsOf(part), format.Counted(len(part.Tests), "test"))
 	}
 	for _, part := range lab.Marked {
-		fmt.Printf("  %s: %s, marked by the staff\n", part.Name, pointsOf(part))
+		fmt.Printf("  %s: %s, %s\n", part.Name, pointsOf(part), strings.TrimSuffix("marked by the staff from "+part.File, " from "))
 	}
 	if dropped := stated.Dropped(); dropped != nil {
 		fmt.Printf("  dropped: %s\n", strings.Join(dropped, ", "))

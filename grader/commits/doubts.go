@@ -35,7 +35,7 @@ func (t timeline) stoppedFetches() (d Doubt, ok bool) {
 		return Doubt{Kind: Unfetched, Date: t.lastFetch.Last, Missed: deadline}, true
 	}
 	updatedAt := later(t.lastFetch.Last, t.PulledAt)
-	p := t.Periods[t.periodOf(updatedAt)]
+	p := t.Periods[t.PeriodOf(updatedAt)]
 	d = Doubt{Kind: Unfetched, Date: updatedAt, Day: p.Day}
 	switch {
 	case p.IsClosed, !t.HandedIn.IsZero():

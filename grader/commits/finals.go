@@ -42,9 +42,9 @@ func (t timeline) finalOptions(options []Option) (found []Option, doubts []Doubt
 		at := notBefore(calendar.Or(f.At, t.date(since)), lacked, had).Truncate(time.Second)
 		isAsGood := func(o Option) bool {
 			other := t.nodes[o.Commit.ID]
-			return other != nil && other.Version == n.Version && (t.Rule != Best || t.periodOf(o.At) <= t.periodOf(at))
+			return other != nil && other.Version == n.Version && (t.Rule != Best || t.PeriodOf(o.At) <= t.PeriodOf(at))
 		}
-		isClosed := t.Rule == Best && t.Periods[t.periodOf(at)].IsClosed
+		isClosed := t.Rule == Best && t.Periods[t.PeriodOf(at)].IsClosed
 		if !isClosed && !slices.ContainsFunc(slices.Concat(options, found), isAsGood) {
 			found = append(found, Option{Commit: n.Ref, At: at, SeenAt: had.First, WasFinal: true})
 		}

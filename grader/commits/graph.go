@@ -28,6 +28,9 @@ type Node struct {
 	// files to their contents' hashes.
 	Work  map[string]string
 	Stubs []string
+
+	// HasNamedFile is true if the work is a document, and has the name that the course asks for.
+	HasNamedFile bool
 }
 
 // FirstParent returns the hash of the previous commit on the same branch, or "".

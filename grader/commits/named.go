@@ -73,7 +73,7 @@ func (t timeline) submittedAt(claimed time.Time) []Option {
 	at := notBefore(calendar.Or(claimed, earlier(since.At, t.Periods[0].End)), lacked, had)
 	at = earlier(at, calendar.Or(t.existedBy[since.ID], t.ReadAt))
 	if areClose(lacked, had) { // the first fetch after a period's end decides
-		at = earlier(at, t.Periods[t.periodOf(lacked.Last)].End)
+		at = earlier(at, t.Periods[t.PeriodOf(lacked.Last)].End)
 	}
 	return []Option{{Commit: t.Graded.Commit, At: at.Truncate(time.Second), SeenAt: had.First}}
 }
@@ -113,11 +113,11 @@ func (t timeline) doubtsAboutDate(graded Option) (doubts []Doubt) {
 			Instead: t.submittedAt(time.Time{}),
 		})
 	}
-	if own := t.Graded.Since; t.Rule == Forced && !t.IsPersonal && t.periodOf(own.At) < t.periodOf(graded.At) {
+	if own := t.Graded.Since; t.Rule == Forced && !t.IsPersonal && t.PeriodOf(own.At) < t.PeriodOf(graded.At) {
 		doubts = append(doubts, Doubt{ // the revision may be a tag or a branch that was pushed earlier
 			Kind:    Elsewhere,
 			Commit:  own,
-			Day:     t.Periods[t.periodOf(own.At)].Day,
+			Day:     t.Periods[t.PeriodOf(own.At)].Day,
 			Instead: []Option{{Commit: graded.Commit, At: own.At}},
 		})
 	}

@@ -106,11 +106,11 @@ func (t timeline) courseUpdateAfter(commit, tip string) (next *Node) {
 func (t timeline) branchWork(period int) (all []otherWork) {
 	for _, b := range t.Branches {
 		for _, n := range t.newest(func(n *Node) bool {
-			return t.isBranchWork(b, n) && t.periodOf(t.writtenAt(t.lastWithPossibleDate(n))) == period
+			return t.isBranchWork(b, n) && t.PeriodOf(t.writtenAt(t.lastWithPossibleDate(n))) == period
 		}) {
 			p := pick{n, period}
 			wasSuperseded := func(old Node) bool { // as after a squash merge and further commits
-				return old.Version == n.Version && t.contains(t.Head, old.ID) && t.periodOf(t.date(&old)) <= period
+				return old.Version == n.Version && t.contains(t.Head, old.ID) && t.PeriodOf(t.date(&old)) <= period
 			}
 			switch {
 			case slices.ContainsFunc(t.Graph, wasSuperseded):
@@ -178,10 +178,4 @@ func (t timeline) newest(isSelected func(*Node) bool) (tips []*Node) {
 // writtenAt returns the earliest time at which a commit's work can have been pushed.
 func (t timeline) writtenAt(n *Node) time.Time {
 	return earlier(n.WrittenAt, t.existedBy[n.ID])
-}
-
-// periodOf returns the index of the period that a time falls in.
-func (t timeline) periodOf(at time.Time) int {
-	period, _ := slices.BinarySearchFunc(t.Periods, at, func(p Period, at time.Time) int { return p.End.Compare(at) })
-	return period
 }

@@ -129,7 +129,7 @@ func spans(list string) (all []Span) {
 // grade sets f.Graded as package intake does.
 func grade(f *Facts, id string) {
 	f.Graded = History{Commit: f.Graph.Find(id).Ref}
-	OriginOf(f.Graph, id).AddTo(&f.Graded, newTimeline(*f).periodOf)
+	OriginOf(f.Graph, id).AddTo(&f.Graded, newTimeline(*f).PeriodOf)
 }
 
 // summary lists the options as ID@TIME, and then each doubt with the options that would count instead. A time such as 24+
@@ -171,7 +171,7 @@ func neverCloses(f *Facts) { f.Periods[3].IsClosed = false }
 
 func unsearched(f *Facts) {
 	f.Graded.Unsearched = "damaged"
-	Origin{Since: f.Graph.Find(f.Head)}.AddTo(&f.Graded, newTimeline(*f).periodOf)
+	Origin{Since: f.Graph.Find(f.Head)}.AddTo(&f.Graded, newTimeline(*f).PeriodOf)
 	unreadable(f)
 }
 

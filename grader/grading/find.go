@@ -47,6 +47,9 @@ type Grading struct {
 	unsettled record.Unsettled
 	leftOut   []string // files that are no submissions, with the reason
 
+	ownSheet string       // the sheet of marks in the report's folder; "" if the staff's sheets have all columns
+	ownParts []marks.Part // the parts that it is for
+
 	givenOptions Options             // as the staff gave them; in Options, a regrade replaces the lists by copies
 	lists        map[string]listFile // the contents of the lists, by the names of their copies
 	hasCopies    bool                // this is a regrade, and the old report stores such copies

@@ -15,6 +15,7 @@ import (
 
 // readMarks gives the submissions their marks, and notes the marks of students without one.
 func (gr *Grading) readMarks() error {
+	gr.findOwnSheet()
 	gradebook, err := gr.Class.ReadMarks(gr.Marks)
 	if err == nil && gradebook != "" {
 		err = gr.checkCanvasColumn(gradebook)
@@ -121,9 +122,9 @@ func (s *Stored) changedMarks(rec *record.Record, i int, column *marksheet.Colum
 		case g == nil, now.Problem != "" && g.Marks[i].IsPending:
 		case now.Problem != "":
 			changed[student.Submission] = fmt.Sprintf("the mark for %s is now unclear (%s)", part.Name, now.Problem)
-		case !now.IsPending && now.Points != g.Marks[i].Points:
+		case !now.IsPending && now.Points != g.Marks[i].Given():
 			changed[student.Submission] = fmt.Sprintf("%s gives %g for %s, but the report has %g",
-				m.Where, now.Points, part.Name, g.Marks[i].Points)
+				m.Where, now.Points, part.Name, g.Marks[i].Given())
 		}
 	}
 	return changed

@@ -20,7 +20,7 @@ const Reference = "the reference solution"
 // passes on this computer and with these seeds. For a single submission, that would double the time: see
 // [ReferenceAfter]. Workers may end when the queue is empty, so they get all runs at once.
 func (gr *Grading) gradesReference() bool {
-	return (len(gr.Class.Entries) > 1 || gr.Elsewhere) && hasReference(gr.course, gr.Lab)
+	return gr.Lab.HasTests() && (len(gr.Class.Entries) > 1 || gr.Elsewhere) && hasReference(gr.course, gr.Lab)
 }
 
 // hasReference reports whether the course contains the reference solution. An autograder's copy of the course does not.

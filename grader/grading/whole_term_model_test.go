@@ -27,7 +27,7 @@ type modelDeadline struct {
 	lab   string
 	parts []string
 	tests map[string]int // the points of each
-	style int            // the points for marked work, or 0
+	style int            // the points for marked work, or 0; without tests, it is a design
 	limit int            // of free days
 	at    time.Time
 	teams []*modelTeam
@@ -39,7 +39,7 @@ type modelTeam struct {
 	members   []string
 	versions  []modelVersion // the oldest first; an upload has only one
 	extension int            // in days
-	style     int
+	style     float64
 	credited  map[string]bool // the tests for which the staff have given full points
 	returned  map[string]int  // by part: the points that they have returned for data races
 }
@@ -54,7 +54,10 @@ type modelVersion struct {
 }
 
 // A modelGrade is what a student gets at one deadline.
-type modelGrade struct{ points, used, left int }
+type modelGrade struct {
+	points     float64
+	used, left int
+}
 
 func drawTerm(random *rand.Rand, isGit bool) *modelTerm {
 	pick := func(values ...int) int { return values[random.IntN(len(values))] }
@@ -72,13 +75,14 @@ func drawTerm(random *rand.Rand, isGit bool) *modelTerm {
 		{lab: "lab0-toy", parts: []string{"0A"}, tests: map[string]int{"TestCountsUp0A": 50, "TestCountsForTwo0A": 50}, at: due(10, 1), limit: limit},
 		{lab: "lab1-till", parts: []string{"1A", "1B", "style"}, tests: map[string]int{"TestSells1A": 70, "TestSign1B": 20}, style: 10, at: due(10, 20), limit: pick(limit, limit, 0, 3)},
 		{lab: "lab0-toy", parts: []string{"0B"}, tests: map[string]int{"TestGreets0B": 100}, at: due(11, 10), limit: limit},
+		{lab: "lab0-toy", parts: []string{"design"}, style: 100, at: due(9, 10), limit: limit},
 	}
 	for i, d := range m.deadlines {
 		waiting := slices.Clone(m.students)
 		random.Shuffle(len(waiting), func(a, b int) { waiting[a], waiting[b] = waiting[b], waiting[a] })
 		for len(waiting) > 0 {
 			size := min(pick(1, 1, 2), len(waiting))
-			team := &modelTeam{name: fmt.Sprintf("team%d-%d", i, len(d.teams)), members: waiting[:size], style: random.IntN(11)}
+			team := &modelTeam{name: fmt.Sprintf("team%d-%d", i, len(d.teams)), members: waiting[:size], style: d.drawMark(random)}
 			team.credited, team.returned = make(map[string]bool), make(map[string]int)
 			team.extension = pick(0, 0, 0, 0, 1, 2)
 			team.versions = d.drawVersions(random, isGit)
@@ -91,6 +95,10 @@ func drawTerm(random *rand.Rand, isGit bool) *modelTerm {
 		m.exam[s] = random.IntN(81)
 	}
 	return m
+}
+
+func (d *modelDeadline) drawMark(random *rand.Rand) float64 {
+	return float64(random.IntN(2*d.style+1)) / 2
 }
 
 // drawVersions returns an upload, or some commits of which the first is days early unless it is blank.
@@ -144,7 +152,8 @@ func (m *modelTerm) grades() (all []map[string]modelGrade) {
 	for _, s := range m.students {
 		left[s] = m.budget
 	}
-	for _, d := range m.deadlines {
+	all = make([]map[string]modelGrade, len(m.deadlines))
+	for _, d := range slices.SortedFunc(slices.Values(m.deadlines), func(a, b *modelDeadline) int { return a.at.Compare(b.at) }) {
 		grades := make(map[string]modelGrade)
 		for _, s := range m.students {
 			grades[s] = modelGrade{left: left[s]}
@@ -160,7 +169,7 @@ func (m *modelTerm) grades() (all []map[string]modelGrade) {
 				grades[s] = modelGrade{points, used, left[s]}
 			}
 		}
-		all = append(all, grades)
+		all[slices.Index(m.deadlines, d)] = grades
 	}
 	return all
 }
@@ -205,14 +214,17 @@ func (m *modelTerm) period(d *modelDeadline, days int) int {
 
 // best returns the result of the version that counts. That is the best among the last ones of each period and those that
 // were final, or the earliest in a tie.
-func (m *modelTerm) best(d *modelDeadline, team *modelTeam, allowed int) (best, used int) {
+func (m *modelTerm) best(d *modelDeadline, team *modelTeam, allowed int) (best float64, used int) {
 	best = -1
 	for i, v := range team.versions {
+		if d.tests == nil && i != m.design(d, team) {
+			continue
+		}
 		days := d.lateDays(team, v)
 		if i+1 < len(team.versions) && m.period(d, d.lateDays(team, team.versions[i+1])) == m.period(d, days) && !v.wasFinal {
 			continue
 		}
-		points := min(d.style, team.style) + d.tested(team, v)
+		points := team.style + float64(d.tested(team, v))
 		free := min(days, allowed)
 		switch {
 		case m.until > 0 && days > m.until, m.perDay == 0 && days > free:
@@ -220,19 +232,36 @@ func (m *modelTerm) best(d *modelDeadline, team *modelTeam, allowed int) (best, 
 		case v.isBlank && d.limit > 0:
 			free = 0
 		default:
-			points = max(0, points-m.perDay*(days-free))
+			points = max(0, points-float64(m.perDay*(days-free)))
 		}
 		if points > best {
 			best, used = points, free
 		}
 	}
-	return best, used
+	return max(0, best), used
+}
+
+// design returns the index of the version of a design that counts, or -1. It is the last one in the first period that has
+// any, unless a repository got it after the closing time.
+func (m *modelTerm) design(d *modelDeadline, team *modelTeam) int {
+	i := slices.IndexFunc(team.versions, func(v modelVersion) bool { return !v.isBlank })
+	if i < 0 {
+		return -1
+	}
+	days := d.lateDays(team, team.versions[i])
+	if m.isGit && (m.until > 0 && days > m.until || m.perDay == 0 && days > min(d.limit, m.budget)) {
+		return -1
+	}
+	for i+1 < len(team.versions) && m.period(d, d.lateDays(team, team.versions[i+1])) == m.period(d, days) {
+		i++
+	}
+	return i
 }
 
 // percent returns a student's course grade.
 func (m *modelTerm) percent(student string) float64 {
 	g := m.grades()
-	toy, till := float64(g[0][student].points+g[2][student].points)/2, float64(g[1][student].points)
+	toy, till := (g[0][student].points+g[2][student].points+g[3][student].points)/3, g[1][student].points
 	return 0.5*toy + 0.3*till + 0.2*float64(m.exam[student])/80*100
 }
 
@@ -254,7 +283,8 @@ func (m *modelTerm) yaml() string {
 		fmt.Sprint("free_days_per_deadline: ", m.deadlines[0].limit),
 		"marked: {exam: {points: 80, weight: 20}}",
 		"labs:",
-		fmt.Sprintf("  lab0-toy: {weight: 50, parts: {0A: {points: 100, deadline: %s}, 0B: {points: 100, deadline: %s}}}", due(0), due(2)),
+		fmt.Sprintf("  lab0-toy: {weight: 50, parts: {0A: {points: 100, deadline: %s}, 0B: {points: 100, deadline: %s}},", due(0), due(2)),
+		fmt.Sprintf("    marked: {design: {points: 100, file: DESIGN.md, deadline: %s}}}", due(3)),
 		fmt.Sprintf("  lab1-till: {weight: 30, deadline: %s, free_days_per_deadline: %d, parts: {1A: 70, 1B: 20}, marked: {style: 10}}",
 			due(1), m.deadlines[1].limit),
 	}, "\n")

@@ -45,7 +45,7 @@ func TestWholeTermsFollowTheModel(t *testing.T) {
 				w.drawEvent(random)
 				w.checkTotal()
 			}
-			for i := range w.deadlines {
+			for _, i := range []int{3, 0, 1, 2} { // in the order of their dates
 				w.grade(i)
 				w.answer(i)
 			}
@@ -95,8 +95,11 @@ func (w *wholeTerm) submit(dir string, d *modelDeadline, team *modelTeam) {
 		fmt.Fprintf(&history, "commit refs/heads/main\ncommitter A <a@example.org> %d +0000\ndata 0\n", v.at.Unix())
 		for _, name := range names[1:] {
 			text := fmt.Sprintf("package %s\n\nconst %s = %q\n", names[0], name[:4], fmt.Sprint(i, v.fails, " races ", v.races))
-			if v.isBlank {
+			if v.isBlank || d.tests == nil {
 				text = runnertest.ReadText(w.T, w.course.Path(d.lab+"/"+name))
+			}
+			if d.tests == nil && !v.isBlank && name == "greet.go" {
+				name, text = "DESIGN.md", fmt.Sprint("version ", i)
 			}
 			fmt.Fprintf(&history, "M 644 inline %s/%s\ndata %d\n%s\n", d.lab, name, len(text), text)
 			if !w.isGit {
@@ -120,7 +123,7 @@ func (w *wholeTerm) save() {
 	w.course.Settings, err = settings.Parse([]byte(w.yaml()), w.course.Labs, nil)
 	require.NoError(w, err)
 	w.Log(w.yaml())
-	files := map[string]string{"marks.csv": "login,style,exam\n"}
+	files := map[string]string{"marks.csv": "login,style,exam\n", "designs.csv": "login,design\n"}
 	for i, d := range w.deadlines {
 		roster, times := "name,login,hand_in\n", "student,deadline,handed in\n"
 		for _, s := range w.students {
@@ -128,12 +131,16 @@ func (w *wholeTerm) save() {
 			if j := slices.IndexFunc(d.teams, func(team *modelTeam) bool { return slices.Contains(team.members, s) }); j >= 0 {
 				team := d.teams[j]
 				if handIn = team.name; s == team.members[0] {
-					style = fmt.Sprint(team.style)
+					if d.tests != nil || w.design(d, team) >= 0 {
+						style = fmt.Sprint(team.style)
+					}
 					times += w.timesRow(team)
 				}
 			}
 			roster += fmt.Sprintf("%s,%[1]s,%s\n", s, handIn)
-			if d.style > 0 {
+			if d.tests == nil {
+				files["designs.csv"] += fmt.Sprintf("%s,%s\n", s, style)
+			} else if d.style > 0 {
 				files["marks.csv"] += fmt.Sprintf("%s,%s,%d\n", s, style, w.exam[s])
 			}
 		}
@@ -168,15 +175,18 @@ func (w *wholeTerm) drawEvent(random *rand.Rand) {
 		w.answer(i)
 		return
 	case 6, 7:
-		w.credit(i, team, random)
+		if d.tests != nil {
+			w.credit(i, team, random)
+		}
 		return
 	case 2, 3:
 		team.extension++
 	case 4:
 		d.at = d.at.AddDate(0, 0, []int{-1, 1, 2}[random.IntN(3)])
 	case 5:
-		i, team = 1, w.deadlines[1].teams[0]
-		team.style = random.IntN(11)
+		i = []int{1, 3}[random.IntN(2)]
+		team = w.deadlines[i].teams[0]
+		team.style = w.deadlines[i].drawMark(random)
 	}
 	w.Logf("deadline %d changes: %+v", i, *team)
 	w.isStale[i] = true
@@ -218,7 +228,7 @@ func (w *wholeTerm) grade(i int) {
 	d := w.deadlines[i]
 	o := Options{Lab: d.lab, Parts: d.parts, Runs: 1, Jobs: 1, Out: w.path("out", i), Complete: true}
 	o.Paths, o.Roster, o.Extensions = []string{w.path("work", i)}, w.path("roster", i), w.path("times", i)
-	o.Marks = []string{filepath.Join(w.dir, "marks.csv")}
+	o.Marks = []string{filepath.Join(w.dir, "marks.csv"), filepath.Join(w.dir, "designs.csv")}
 	o.Neighbours, o.Balances = Term.Neighbours, Term.Balances
 	o.UseSettings(w.course)
 	lab, err := o.GradedLab(w.course)
@@ -362,7 +372,7 @@ func (w *wholeTerm) rows(i int) (all []map[string]string) {
 
 // checkTotal compares each course grade with the model's, even if reports are stale. It returns how many there are.
 func (w *wholeTerm) checkTotal() (graded int) {
-	totals, err := Term.CourseGrades(w.Context(), w.course, []string{w.path("out", 0), w.path("out", 1), w.path("out", 2)})
+	totals, err := Term.CourseGrades(w.Context(), w.course, []string{w.path("out", 0), w.path("out", 1), w.path("out", 2), w.path("out", 3)})
 	require.NoError(w, err)
 	for _, total := range totals {
 		if total.Grade == nil {

@@ -79,6 +79,7 @@ type expected struct {
 	stubs       map[string][]byte
 	given       []string
 	byFileTimes bool // see Source.ByFileTimes
+	skipsCode   bool // see Source.ReadDocument
 }
 
 func (e expected) isStub(text []byte) bool {

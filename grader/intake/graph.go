@@ -23,12 +23,16 @@ import (
 func (h Source) Graph(box sandbox.Sandbox, stubs map[string][]byte) (graph commits.Graph, err error) {
 	past := *h.History
 	past.Graph = nil
-	err = inRepository(box, gitDir(h.home()), func(g *git) error { return g.readGraph(&past, h.Labs, stubs) })
+	err = inRepository(box, gitDir(h.home()), func(g *git) error { return g.readGraph(&past, h, stubs) })
 	return past.Graph.In(past.Commit.At.Location()), pathless(err, h.Path)
 }
 
 // readGraph sets a history's Graph and IsPacked.
-func (g *git) readGraph(past *commits.History, labs []string, stubs map[string][]byte) error {
+func (g *git) readGraph(past *commits.History, h Source, stubs map[string][]byte) error {
+	if h.Wanted != nil {
+		return g.readDocumentGraph(past, h.Wanted)
+	}
+	labs := h.Labs
 	graph, err := g.allCommits(append([]string{past.Commit.ID}, past.Others...)...)
 	if err != nil {
 		return err

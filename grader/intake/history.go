@@ -35,7 +35,7 @@ func (h Source) ReadHistory(box sandbox.Sandbox, sub *Submission, stubs map[stri
 			}
 			past.HasKeptRefs = kept != ""
 		}
-		return g.readGraph(past, h.Labs, stubs)
+		return g.readGraph(past, h, stubs)
 	})
 	if err != nil {
 		past.Unsearched = pathless(err, h.Path).Error()

@@ -60,7 +60,9 @@ func (t *Tree) labFolders(labs []string) map[string]string {
 
 // load reads the .go files of the labs, and leaves out all others. Without labs it reads all files.
 func (t *Tree) load(labs []string, course expected) error {
-	t.course = course
+	if t.course = course; course.skipsCode {
+		return nil
+	}
 	t.chosen = make(map[string]*file)
 	t.Labs = t.labFolders(labs)
 	t.sortByPackage(labs)

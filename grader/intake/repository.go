@@ -94,6 +94,9 @@ func openCommit(box sandbox.Sandbox, dir string, at Revision) (tree *Tree, commi
 	all := make(map[*file]gitFile)
 	for _, in := range files {
 		f := new(file)
+		if !packedName(in.name) { // an archive's limit applies to what Git LFS stores for it
+			f.size = int64(in.size)
+		}
 		if all[f] = in; filepath.Ext(in.name) != ".go" {
 			f.open = func() (io.ReadCloser, error) { return commit.openBlob(box, dir, in.id) }
 		}

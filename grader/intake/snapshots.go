@@ -38,6 +38,11 @@ func (g *git) snapshots(graph commits.Graph, pathspec []string, stubs map[string
 	if err != nil {
 		return nil, err
 	}
+	return replay(graph, changes, blobs), nil
+}
+
+// replay returns the snapshots that each commit's changes lead to.
+func replay(graph commits.Graph, changes map[string][]gitFile, blobs map[string]blob) map[string]snapshot {
 	all := map[string]snapshot{"": {}}
 	for _, n := range slices.Backward(graph) {
 		files := all[n.FirstParent()]
@@ -53,7 +58,7 @@ func (g *git) snapshots(graph commits.Graph, pathspec []string, stubs map[string
 		}
 		all[n.ID] = files
 	}
-	return all, nil
+	return all
 }
 
 // changes returns the selected files that differ between each commit and its first parent, and all of their object names,
@@ -90,10 +95,21 @@ func (g *git) blobs(ids []string, stubFiles [][]byte) (map[string]blob, error) {
 			found[blobID(text, ids[0])] = blob{isStub: true}
 		}
 	}
+	return found, g.readBlobs(ids, found, func(_ string, text []byte) blob {
+		return blob{
+			pkg:        source.PackageName(text),
+			isStub:     slices.ContainsFunc(stubFiles, func(stub []byte) bool { return stubs.Untouched(text, stub) }),
+			isExcluded: source.Excluded("any.go", text) != "",
+		}
+	})
+}
+
+// readBlobs adds the description of each file that found lacks, as far as the limits allow.
+func (g *git) readBlobs(ids []string, found map[string]blob, describe func(id string, text []byte) blob) error {
 	sizes, err := g.runOnHistory(strings.Join(ids, "\n")+"\n", maxAllFiles,
 		"cat-file", "--batch-check=%(objectname) %(objectsize)")
 	if err != nil {
-		return nil, err
+		return err
 	}
 	var wanted []gitFile
 	left := maxHistoryBytes
@@ -105,16 +121,15 @@ func (g *git) blobs(ids []string, stubFiles [][]byte) (map[string]blob, error) {
 			left -= size
 		}
 	}
-	return found, g.read(wanted, maxHistoryBytes, func(i int, text []byte) error {
-		b := blob{id: blobID(withLF(text), ids[0])}
+	return g.read(wanted, maxHistoryBytes, func(i int, text []byte) error {
+		id := blobID(withLF(text), ids[0])
 		most := min(maxFile, left)
 		if stored, err := fromLFS(filepath.Dir(g.objects), text, most); isPointer(text) && err == nil && len(stored) <= most {
 			text = stored
 			left -= len(stored)
 		}
-		b.pkg = source.PackageName(text)
-		b.isStub = slices.ContainsFunc(stubFiles, func(stub []byte) bool { return stubs.Untouched(text, stub) })
-		b.isExcluded = source.Excluded("any.go", text) != ""
+		b := describe(wanted[i].id, text)
+		b.id = id
 		found[wanted[i].id] = b
 		return nil
 	})

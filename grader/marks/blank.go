@@ -19,8 +19,7 @@ func (g *Grade) IsBlank(part PartScore) bool {
 // one. Overrides and marks are credit from the staff, so they don't count as work.
 func (g *Grade) lacksWork() bool {
 	hasWork := func(part PartScore) bool { return !g.IsBlank(part) || part.AsRun().Points > 0 }
-	hasDocument := func(m Mark) bool { return m.Document != nil && !m.Document.IsMissing() }
-	return len(g.Parts) > 0 && g.Broken == "" && !slices.ContainsFunc(g.Parts, hasWork) && !slices.ContainsFunc(g.Marks, hasDocument)
+	return len(g.AllParts()) > 0 && g.Broken == "" && !slices.ContainsFunc(g.Parts, hasWork) && !g.HasDocument()
 }
 
 // SpareBlank removes the charge from a submission without work, so that it uses no free days. For example, a repository

@@ -1,9 +1,12 @@
 package marks
 
 import (
+	"fmt"
+	"slices"
 	"time"
 
 	"distlabs/grader/commits"
+	"distlabs/grader/internal/format"
 )
 
 // Limits on what a report keeps of a document. A larger file still counts, but the staff must open it in the submission.
@@ -70,3 +73,60 @@ const (
 	Image       DocumentKind = "image"
 	OtherFormat DocumentKind = "other"
 )
+
+// A LateDocument holds the charge for a document that came later than the rest of its submission. The submission's own
+// penalty already covers the part, so only the further days cost points.
+type LateDocument struct {
+	Days   int     `json:"days"`                // since the deadline
+	Free   int     `json:"free_used,omitempty"` // see [Charge.Free]
+	Points float64 `json:"points,omitempty"`    // that were subtracted from the mark
+}
+
+// BeLate subtracts what a part's document costs beyond the part's share of the submission's penalty.
+func (m *Mark) BeLate(own, share Charge) {
+	if own.Days > share.Days {
+		rest := Charge{Cost: max(0, own.Cost-share.Cost)}.On(m.Points).Points
+		m.Late = &LateDocument{Days: own.Days, Free: own.Free, Points: Round(m.Points - rest)}
+		m.Points = rest
+	}
+}
+
+// Given returns the points in the staff's sheet.
+func (m Mark) Given() float64 {
+	if m.Late == nil {
+		return m.Points
+	}
+	return Round(m.Points + m.Late.Points)
+}
+
+func (m Mark) describeLateness() string {
+	if m.Late == nil {
+		return ""
+	}
+	cost := format.Counted(m.Late.Points, "point")
+	if m.Late.Free > 0 {
+		cost = format.Counted(m.Late.Free, "free day") + " and " + cost
+	}
+	return fmt.Sprintf(" %s was %s late, which cost %s.", m.Document.Name, format.Counted(m.Late.Days, "day"), cost)
+}
+
+// FreeDaysUsed returns the free days that a grade uses. A deadline is charged once, so the latest work decides.
+func (g *Grade) FreeDaysUsed() int {
+	used := g.Charge().Free
+	for _, m := range g.Marks {
+		if m.Late != nil {
+			used = max(used, m.Late.Free)
+		}
+	}
+	return used
+}
+
+// HasLateDocument reports whether more time could save a document's own charge, or let a missing document count.
+func (g *Grade) HasLateDocument() bool {
+	return slices.ContainsFunc(g.Marks, func(m Mark) bool { return m.Late != nil || m.Document.IsMissing() && m.Document.Later != nil })
+}
+
+// HasDocument reports whether the student may have handed in a document for any part.
+func (g *Grade) HasDocument() bool {
+	return slices.ContainsFunc(g.Marks, func(m Mark) bool { return m.Document != nil && !m.Document.IsMissing() })
+}

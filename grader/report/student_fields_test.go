@@ -28,7 +28,8 @@ var studentsFields = map[string]string{
 		Corrected Source Mix Sandbox Harness Go SubmittedHarness Exported Commit Choice Slug Code Marks DaysLeft
 		HidesSeeds`,
 	"Lateness":     `HandedIn Deadline Late Closed Cost Points Says Allowed Free IsUncovered IfWork`,
-	"Mark":         `Name Points Max Bonus Comment IsPending InCanvas Document`,
+	"Mark":         `Name Points Max Bonus Comment IsPending InCanvas Document Late`,
+	"LateDocument": `Days Free Points`,
 	"Document":     `Name Files Images Others Problem Commit At Later`,
 	"DocumentFile": `Path Kind Size Stored Data`,
 	"DaysLeft":     `Student Span Budget IsOutdated`,

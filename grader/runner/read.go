@@ -28,11 +28,18 @@ import (
 // the submission itself, or the only folder in it with .go files. A lab without a
 // folder of its name is also found by the package lines of its files.
 //
+// For a lab without tested parts, it selects the first marked part's document instead.
+//
 // If the error is a *marks.Rejection, the returned submission holds the files that could be read, and the
 // rejection's Kind shows whether the student made a mistake. Any other error is a fault of the course or the computer.
 func (c *Course) Read(from intake.Source, lab *marks.Lab) (*intake.Submission, error) {
 	if from.Unread {
 		return &intake.Submission{Student: from.Student}, fault.Errorf("%s", from.Faulty)
+	}
+	if w, err := c.wanted(lab); err != nil {
+		return &intake.Submission{Student: from.Student}, err
+	} else if w != nil {
+		return from.For(lab.Dirs()).ReadDocument(c.Sandbox, w)
 	}
 	sub, err := c.read(from, lab)
 	if failed := cmp.Or(sub.Commit.Fault(), err); fault.Is(failed) {
@@ -237,6 +244,7 @@ func (c *Course) Inspect(src intake.Source, lab *marks.Lab) intake.Source {
 	if sub.Commit != nil {
 		src = src.AtCommit(*sub.Commit)
 	}
+	src.Wanted, _ = c.wanted(lab) // Read has reported the error
 	src.Warnings = sub.Warnings
 	src.UnreadWork = sub.UnreadWork
 	src.Missing = sub.Missing

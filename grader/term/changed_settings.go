@@ -148,6 +148,8 @@ func (t timingChange) affects(student review.Standing) bool {
 		return false
 	case student.Missing:
 		return isReopened
+	case g.HasLateDocument():
+		return true
 	case mayHaveBetterCommit && (isReopened || len(g.Choice.Candidates) > 1 || g.Choice.Newer.ID != ""):
 		return true
 	case g.Lateness == nil:

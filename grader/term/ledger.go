@@ -59,9 +59,9 @@ func (v view) balances(lab *marks.Lab, students []people.Person) []marks.Balance
 	return all
 }
 
-// covers reports whether a lab has any of some tested parts.
+// covers reports whether a lab has any of some parts, apart from marked parts that follow others.
 func covers(lab *marks.Lab, parts []string) bool {
-	return slices.ContainsFunc(lab.Parts, func(p marks.Part) bool { return slices.Contains(parts, p.Name) })
+	return slices.ContainsFunc(lab.Leading(), func(p marks.Part) bool { return slices.Contains(parts, p.Name) })
 }
 
 // add moves the ledger past a deadline, leaving out the parts of except, which may be nil. It reports whether any days
@@ -74,7 +74,7 @@ func (l *ledger) add(v view, a settings.Assignment, labs []marks.Lab, except *ma
 	}
 	var all []usage
 	used := make(map[*dayReport]map[int]days)
-	for _, part := range due.Parts {
+	for _, part := range due.Leading() {
 		if part.Bonus && due.Tested().Points() > 0 || except != nil && covers(except, []string{part.Name}) {
 			continue
 		}

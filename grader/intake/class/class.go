@@ -177,6 +177,8 @@ func (c *Class) Read(ctx context.Context, access Access, previous Previous) {
 		e.findCandidates(fetches)
 		e.noteListing()
 		e.noteUnreadWork()
+		e.readDocuments()
+		e.findWriteUps()
 	})
 	c.noteDoubts()
 	c.missingFetches = c.noteFetchWarnings()

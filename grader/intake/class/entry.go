@@ -29,6 +29,9 @@ type Entry struct {
 	marks    []marks.Mark    // one for each of the lab's marked parts
 	balances []marks.Balance // one for each author; nil if the course has no free days
 
+	documents map[string]document // by the name of each marked part with a file
+	writeUps  *Repository         // see findWriteUps; may be nil
+
 	class *Class
 	was   Facts // what the last grading stored
 
@@ -149,7 +152,7 @@ func (e *Entry) Describe(g *marks.Grade) {
 	if e.Corrected != nil && g.Commit == "" { // other commits are graded as they are
 		g.Corrected = new(*e.Corrected)
 	}
-	g.SetMarks(e.marks)
+	g.SetMarks(e.marksFor(g))
 	if e.Facts.UnreadWork.Why == "" || g.Corrected != nil {
 		e.class.Lab.Late.SpareBlank(g)
 	}

@@ -276,7 +276,7 @@ func (r *Repository) readGraph(graded commits.History, head intake.Source) error
 			return err
 		}
 		src := r.entry.Source.For(c.Lab.Dirs())
-		src.History = &graded
+		src.History, src.Wanted = &graded, r.entry.contents.Wanted
 		if graded.Graph, err = src.Graph(c.access.Box, stubs); err != nil {
 			return err
 		}

@@ -12,9 +12,9 @@ import (
 )
 
 // A Marked says which files a mark was given for. The sheet doesn't show that, so we take the files that counted when a
-// grading first read the mark.
+// grading first read the mark. For a document, we take the version that the report showed before that.
 type Marked struct {
-	Mark  string `json:"mark"`  // a digest of the points and the comment
+	Mark  string `json:"mark"`  // a digest of the points and the comment; "" if a document is waiting for them
 	Files string `json:"files"` // see [Facts.Files]
 }
 
@@ -30,7 +30,7 @@ func (c *Class) ReadMarks(files []string) (gradebook string, err error) {
 		if err != nil {
 			return "", fmt.Errorf("-marks: %w", err)
 		}
-		if column.Assignment != "" {
+		if isWholeGrade := !c.Lab.HasTests() && part.Name == c.Lab.Leading()[0].Name; column.Assignment != "" && !isWholeGrade {
 			part.InCanvas, gradebook = true, column.Gradebook
 			c.Lab.Marked[i] = part
 		}
@@ -61,7 +61,7 @@ func (c *Class) aboutPendingMarks() (lines []string) {
 			}
 		}
 		if len(unmarked) > 0 && len(unmarked) == len(c.Entries) {
-			lines = append(lines, fmt.Sprintf("nobody has a mark for %s yet, so all grades will be held: pass your sheet with -marks", part.Name))
+			lines = append(lines, fmt.Sprintf("nobody has a mark for %s yet, so the grades will wait until you enter the marks", part.Name))
 		} else if unmarked != nil {
 			lines = append(lines, fmt.Sprintf("no mark for %s yet: %s", part.Name, strings.Join(unmarked, "; ")))
 		}
@@ -71,25 +71,35 @@ func (c *Class) aboutPendingMarks() (lines []string) {
 
 // withMarkedFiles adds the files that each mark was given for, and a doubt if other files count now.
 func (e *Entry) withMarkedFiles(facts Facts) Facts {
-	facts.Marked = maps.Clone(e.was.Marked) // a grading without the sheet must not forget them
+	facts.Marked = make(map[string]Marked)
+	maps.Copy(facts.Marked, e.was.Marked) // a grading without the sheet must not forget them
 	var outdated []string
 	for _, m := range e.marks {
-		if m.IsPending || facts.Files == "" {
-			continue
+		d, hasFile := e.documents[m.Name]
+		now, was := Marked{Files: facts.Files}, facts.Marked[m.Name]
+		if hasFile {
+			now.Files = d.files
 		}
-		comment := strings.Join(strings.Fields(m.Comment), " ")
-		now := Marked{Mark: fmt.Sprintf("%.8x", sha256.Sum256(fmt.Appendln(nil, m.Points, comment))), Files: facts.Files}
-		switch was := facts.Marked[m.Name]; {
-		case was.Mark != now.Mark && facts.Marked == nil:
-			facts.Marked = map[string]Marked{m.Name: now}
-		case was.Mark != now.Mark:
-			facts.Marked[m.Name] = now
-		case was.Files != now.Files:
+		if !m.IsPending && !d.isUnmarked {
+			comment := strings.Join(strings.Fields(m.Comment), " ") // other line breaks don't make a new mark
+			now.Mark = fmt.Sprintf("%.8x", sha256.Sum256(fmt.Appendln(nil, m.Points, comment)))
+		}
+		switch {
+		case now.Files == "", now.Mark == "" && (was.Mark != "" || !hasFile || d.IsMissing()):
+			continue
+		case now.Mark != "" && was.Mark == "" && was.Files != "": // the staff have marked the version that the report showed
+			now.Files = was.Files
+		case now.Mark != "" && now.Mark == was.Mark:
+			now = was
+		}
+		facts.Marked[m.Name] = now
+		if hasFile && now.Files != d.files || !hasFile && now.Files != facts.Files {
 			outdated = append(outdated, m.Name)
 		}
 	}
+	facts.Doubts = slices.Concat(facts.Doubts, e.lateWriteUps())
 	if outdated != nil {
-		facts.Doubts = append(slices.Clip(facts.Doubts), doubt.Doubt{Kind: doubt.OldMark, Detail: strings.Join(outdated, ", ")})
+		facts.Doubts = append(facts.Doubts, doubt.Doubt{Kind: doubt.OldMark, Detail: strings.Join(outdated, ", ")})
 	}
 	return facts
 }

@@ -20,6 +20,10 @@ type Repository struct {
 	entry     *Entry
 	lastGrade *marks.Grade // from the last grading; may be nil
 
+	// If documents take the place of the code, these are the decision's facts, and each period's commits.
+	basis   commits.Facts
+	options []commits.Option
+
 	graph    commits.Graph
 	isPacked bool // the graded files are in an archive
 	isEmpty  bool // it had no commits when the evidence was read
@@ -54,7 +58,12 @@ func (e *Entry) findCandidates(classFetches []commits.Span) {
 	if !ok {
 		return
 	}
-	r.apply(commits.Decide(facts), inspected)
+	d := commits.Decide(facts)
+	if !c.Lab.HasTests() {
+		r.basis, r.options = facts, d.Options
+		d = d.ForDocument(facts)
+	}
+	r.apply(d, inspected)
 	if e.ambiguousRow != "" {
 		r.Doubts = append(r.Doubts, commits.Doubt{Kind: commits.Extension, Detail: e.ambiguousRow})
 	}
@@ -223,7 +232,7 @@ func (r *Repository) refuse(reason string) {
 // isDatedByItself reports whether the files that were read are the ones that count, and no fetch can correct their date.
 // They are then graded as they were found, because a checkout may have files that only Git LFS can provide.
 func (r *Repository) isDatedByItself(inspected intake.Source) bool {
-	return r.Rule.TakesNewest() && r.Evidence.Fetches == nil && inspected.Revision.Name == r.Evidence.Head
+	return r.entry.class.Lab.HasTests() && r.Rule.TakesNewest() && r.Evidence.Fetches == nil && inspected.Revision.Name == r.Evidence.Head
 }
 
 // isIgnored reports whether -before-deadline keeps a commit from counting.

@@ -93,6 +93,9 @@ func (c *Class) isBlank(src intake.Source, lab *marks.Lab) bool {
 	if rejection := new(marks.Rejection); errors.As(err, &rejection) && rejection.IsKind(marks.Mistake) {
 		err = nil
 	}
+	if sub.Document != nil {
+		return sub.Document.IsMissing()
+	}
 	stubFiles, stubsErr := c.access.Course.StubsOf(lab)
 	if err != nil || stubsErr != nil || sub.UnreadWork.Why != "" {
 		return false

@@ -22,6 +22,8 @@ const (
 	SharedRepository Kind = "shared-repository"
 	OldOverride      Kind = "old-override"
 	OldMark          Kind = "old-mark"
+	DocumentTime     Kind = "document-time"
+	LateWriteUp      Kind = "late-write-up"
 )
 
 const (
@@ -141,6 +143,17 @@ var Meanings = map[Kind]Meaning{
 		Effect: OtherWork,
 		Reason: "a mark was given for files that the student has changed since",
 		Advice: "Mark the new files, change the mark or its comment in your sheet",
+	},
+	DocumentTime: {
+		Effect: OtherWork,
+		Reason: "the history leaves open when a document was handed in",
+		Advice: `Decide which commit counts, enter it in an -extensions file with the columns "student" and "commit"`,
+		Flag:   extensions,
+	},
+	LateWriteUp: {
+		Effect: OtherWork,
+		Reason: "the student has a mark, and pushed a document later than the commit that counts",
+		Advice: "If you marked that document, name it as the part's file in course.yaml so that its lateness counts",
 	},
 	OldOverride: {
 		Effect: OtherWork,

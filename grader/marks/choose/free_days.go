@@ -13,7 +13,7 @@ func FreeDaysFor(g *marks.Grade, late marks.Late) marks.Span {
 		return marks.Span{Most: late.FreeLimit}
 	}
 	// Fewer days can only make the other commits worse, so they matter only if the grade has used them.
-	fits := marks.Span{Least: g.Lateness.Free, Most: g.Lateness.Allowed}
+	fits := marks.Span{Least: g.FreeDaysUsed(), Most: g.Lateness.Allowed}
 	if late.TakesAll && g.IsSpared() && g.Points > 0 { // the days must cover the credit, although it uses none
 		fits.Least = g.Lateness.IfWork.Free
 	}
@@ -28,6 +28,9 @@ func wouldChange(g *marks.Grade, late marks.Late, freeDays int) bool {
 	timing := g.Timing()
 	timing.FreeDays = freeDays
 	if g.Charge().Days > 0 && g.GainIf(late.Charge(timing)) != 0 {
+		return true
+	}
+	if slices.ContainsFunc(g.Marks, func(m marks.Mark) bool { return m.Late != nil && m.Late.Days > m.Late.Free }) {
 		return true
 	}
 	if g.Choice == nil {

@@ -74,6 +74,8 @@ func GradebookOf(roster *Roster, lab *marks.Lab, column string) Gradebook {
 	b.Column = column
 	if column != "" {
 		b.Heading, b.Points = list.AssignmentNamed(column)
+	} else if !lab.HasTests() { // a column with the lab's title is for the code
+		b.Heading, b.Points = list.AssignmentNamed(lab.Leading()[0].Name)
 	} else {
 		b.Heading, b.Points = list.Assignment(parts, titles...)
 		points, isPartial := lab.Share()

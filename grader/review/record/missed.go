@@ -33,7 +33,7 @@ type MissedDeadline struct {
 func (r *Record) dateWork(earlier *Record, g *marks.Grade) {
 	s := r.Submissions[Key(g)]
 	times := []time.Time{s.WorkAt, earlier.Submissions[Key(g)].WorkAt}
-	hasWork := slices.ContainsFunc(g.Parts, func(part marks.PartScore) bool { return !g.IsBlank(part) })
+	hasWork := slices.ContainsFunc(g.Parts, func(part marks.PartScore) bool { return !g.IsBlank(part) }) || g.HasDocument()
 	if hasWork {
 		times = append(times, g.Timing().At)
 	} else if c := g.Choice; c != nil && !s.WorkAt.After(c.Candidates[c.Counted].Commit.At) {

@@ -25,6 +25,9 @@ type Queued struct {
 // executes the last run on the student's own files decides whether those runs are needed.
 func (g *Grading) Enqueue(ctx context.Context, from []intake.Source) (*Queued, error) {
 	all := new(Queued)
+	if !g.Lab.HasTests() {
+		return all, errors.New("these parts have no tests, so use the command grade")
+	}
 	ctx, end, err := g.begin(ctx, from)
 	if err != nil {
 		return all, err

@@ -261,6 +261,13 @@ func (s *submission) grade(ctx context.Context) *marks.Grade {
 	if sub.Commit != nil {
 		s.from = s.from.AtCommit(*sub.Commit)
 	}
+	if !s.Lab.HasTests() {
+		grade := marks.Score(s.Lab, sub.Submitted(), s.Plan, nil, nil, nil)
+		if err != nil {
+			grade.BreakAll(s.Course.Shorten(err.Error()))
+		}
+		return s.describe(grade)
+	}
 	submitted := *sub // the grading removes files with errors from sub
 	s.missing = sub.StandIns
 	first, stop := s.firstContext(ctx)

@@ -47,6 +47,9 @@ func (s *Solved) Error() string {
 // checkStubs runs the hidden tests once on the stubs of the lab and of the labs that it builds on. It returns
 // a *Solved if one passes. If a suite cannot be built, the results of the submissions show why.
 func (g *Grading) checkStubs(ctx context.Context) error {
+	if !g.Lab.HasTests() {
+		return nil
+	}
 	var passed, in []string
 	for _, lab := range g.Course.LabsOf(g.Lab) {
 		whole, err := marks.FindLab(g.Course.Labs, lab.Dir) // also the parts that are not graded
