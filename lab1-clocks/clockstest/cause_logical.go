@@ -2,6 +2,7 @@ package clockstest
 
 import (
 	"distlabs/lab1-clocks/clocksapi"
+	"distlabs/labrpc/about"
 	"distlabs/labrpc/trace"
 )
 
@@ -14,7 +15,7 @@ func notLater(a, b Event[clocksapi.Stamp]) *trace.RuleError {
 	}
 	out := broken(rule,
 		"%s at Lamport time %d, and then %s at Lamport time %d; the later event must have the larger time",
-		a.what(), a.Stamp.Time, b.what(), b.Stamp.Time)
+		a.what(), a.stating("earlier event", a.Stamp.Time), b.what(), b.stating("later event", b.Stamp.Time))
 	out.Nodes = []int{a.Process, b.Process}
 	out.Evidence = []int64{a.Trace, b.Trace}
 	return out
@@ -22,8 +23,10 @@ func notLater(a, b Event[clocksapi.Stamp]) *trace.RuleError {
 
 // wrongRelation explains that the vectors of the events a and b have the relation got, and not want.
 func wrongRelation(a, b Event[clocksapi.Vector], got, want clocksapi.Order) *trace.RuleError {
-	out := broken(HappensBefore, "%v, and %v; the true relation between these events is %q, but their vectors say %q",
-		a, b, want, got)
+	out := broken(HappensBefore, "%s with the timestamp %s, and %s with the timestamp %s; the true relation between "+
+		"these events is %q, but their vectors say %q",
+		a.what(), a.stating("first event", stampText(a.Stamp, b.Stamp)),
+		b.what(), b.stating("second event", stampText(b.Stamp, a.Stamp)), want, got)
 	out.Nodes = []int{a.Process, b.Process}
 	out.Evidence = []int64{a.Trace, b.Trace}
 	return out
@@ -36,12 +39,12 @@ func Miscounted(events int, want, got uint64) error {
 	case got == 0:
 		return broken(EveryEventCounts, "a process had %d events at the same time, and one of them is numbered 0; "+
 			"numbering starts at 1",
-			events)
+			about.With(events, about.Item(0, numbersState, 0)))
 	case got < want:
 		return broken(EveryEventCounts, "a process had %d events at the same time, and two of them are numbered %d",
-			events, got)
+			events, about.Item(0, numbersState, got))
 	}
 	return broken(EveryEventCounts,
 		"a process had %d events at the same time, and none of them is numbered %d; the next number is %d",
-		events, want, got)
+		events, about.Missing(0, numbersState, want), got)
 }

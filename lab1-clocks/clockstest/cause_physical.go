@@ -9,7 +9,8 @@ import (
 
 // waitsUnset explains why Interval must not return wait before the first Sync.
 func (c *Client) waitsUnset(wait time.Duration) *trace.RuleError {
-	return broken(ResyncWhenDue, "before its first Sync, Interval on client %d returned %v", c.number, wait).
+	return broken(ResyncWhenDue, "before its first Sync, Interval on client %d returned %v",
+		c.number, measured(c.number, "Interval", wait)).
 		Because("If a clock's error is clocksapi.UnknownError, it needs to be synchronised immediately, so Interval " +
 			"must return 0.")
 }
@@ -18,7 +19,8 @@ func (c *Client) waitsUnset(wait time.Duration) *trace.RuleError {
 func (c *Client) waitsTooLong(wait, latest, due time.Duration) *trace.RuleError {
 	return broken(ResyncWhenDue, "Interval on client %d returned %v; if its clock is slow and the exchange takes "+
 		"MaxRTT, the next reply will arrive %v after the last one, but it is due within %v",
-		c.number, wait, latest, due).
+		c.number, measured(c.number, "Interval", wait), measured(c.number, "next reply after", latest),
+		measured(c.number, "due after", due)).
 		Because("Interval must allow for the last estimate's error e, the duration of the next exchange, and the " +
 			"chance that the clock is running slow.")
 }

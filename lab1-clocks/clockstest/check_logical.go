@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"distlabs/lab1-clocks/clocksapi"
+	"distlabs/labrpc/about"
 	"distlabs/labrpc/trace"
 )
 
@@ -118,7 +119,7 @@ func CheckLess(h *History[clocksapi.Stamp], less func(a, b clocksapi.Stamp) bool
 				if less(a.Stamp, a.Stamp) {
 					return broken(TotalOrder,
 						"Less returned true for two equal timestamps (%v), but an event can't come before itself",
-						a.Stamp)
+						a.stating("compared", a.Stamp))
 				}
 				continue
 			}
@@ -126,10 +127,11 @@ func CheckLess(h *History[clocksapi.Stamp], less func(a, b clocksapi.Stamp) bool
 			if got := less(a.Stamp, b.Stamp); got != want {
 				return broken(TotalOrder,
 					"Less returned %t for the timestamps %v and %v; comparing by time and then by process gives %t",
-					got, a.Stamp, b.Stamp, want)
+					got, a.stating("first timestamp", a.Stamp), b.stating("second timestamp", b.Stamp), want)
 			}
 			if h.HappensBefore(i, k) && !less(a.Stamp, b.Stamp) {
-				return broken(TotalOrder, "%v, and then %v, but Less returns false for these two events", a, b)
+				return broken(TotalOrder, "%v, and then %v, but Less returns false for these two events", a, b).
+					Mark(a.stating("first timestamp", a.Stamp), b.stating("second timestamp", b.Stamp))
 			}
 		}
 	}
@@ -154,7 +156,9 @@ func CheckCompare(h *History[clocksapi.Vector], compare func(a, b clocksapi.Vect
 			first = append(first[:0], a.Stamp...)
 			second = append(second[:0], b.Stamp...)
 			if got := compare(first, second); got != want {
-				return broken(CompareExactly, "Compare(%v, %v) is %v; it should be %v", a.Stamp, b.Stamp, got, want)
+				return broken(CompareExactly, "Compare(%v, %v) is %v; it should be %v",
+					a.stating("first vector", stampText(a.Stamp, b.Stamp)),
+					b.stating("second vector", stampText(b.Stamp, a.Stamp)), got, want)
 			}
 		}
 	}
@@ -179,7 +183,7 @@ func checkDistinct(numbers []uint64) error {
 	for i := 1; i < len(numbers); i++ {
 		if numbers[i] == numbers[i-1] {
 			return broken(EveryEventCounts, "several goroutines in process 0 used the clock at the same time, and "+
-				"two events got the number %d", numbers[i])
+				"two events got the number %d", about.Item(0, numbersState, numbers[i]))
 		}
 	}
 	return nil

@@ -244,13 +244,13 @@ func TestCheckLess(t *testing.T) {
 // A clock may return its own slice and change it later. The checker must see what it returned.
 func TestALineKeepsItsTimestamp(t *testing.T) {
 	v := clocksapi.Vector{1, 0, 12}
-	line := lineOf(Event[clocksapi.Vector]{Deed: Send, Message: 3, Stamp: v}, v.String(), false)
+	line := lineOf(Event[clocksapi.Vector]{Deed: Send, Message: 3, Stamp: v}, snapshotOf(v), false)
 	v[0]++
 	require.Equal(t, "send m3 at (1,0,12)", line.Text)
 	require.Equal(t, clocksapi.Vector{1, 0, 12}, vectorOf(line.Clock().Numbers))
 
 	s := clocksapi.Stamp{Time: 5, Process: -1}
-	line = lineOf(Event[clocksapi.Stamp]{Deed: Tick, Stamp: s}, s.String(), false)
+	line = lineOf(Event[clocksapi.Stamp]{Deed: Tick, Stamp: s}, snapshotOf(s), false)
 	require.Equal(t, s, stampOf(line.Clock().Numbers))
 }
 

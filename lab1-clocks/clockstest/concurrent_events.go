@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"sync"
+
+	"distlabs/labrpc/about"
 )
 
 // ExpectEveryEvent ends the run with a violation of [EveryEventCounts] unless the
@@ -69,10 +71,11 @@ func (c *Cast[S]) interleave(number func(S) uint64) {
 		switch {
 		case twice:
 			fail(c.World, EveryEventCounts, "several goroutines in process 0 called Tick, Send and Receive at the "+
-				"same time, and two events got the number %d; one of them was %s", n, what)
+				"same time, and two events got the number %d; one of them was %s", about.Item(0, numbersState, n), what)
 		case n <= before:
 			fail(c.World, EveryEventCounts, "process 0 had an event numbered %d, followed by %s numbered %d, while "+
-				"other goroutines were using the clock", before, what, n)
+				"other goroutines were using the clock",
+				about.Value(0, "earlier number", before), what, about.Value(0, "later number", n))
 		}
 	}
 	const goroutines = 2
@@ -108,7 +111,8 @@ func (c *Cast[S]) interleave(number func(S) uint64) {
 		if e.stamp.String() != want.String() {
 			fail(c.World, EveryEventCounts, "several goroutines in process 0 called Send and Receive at the same "+
 				"time, and event %d has the timestamp %v; given the earlier events, it should be %v",
-				e.number, e.stamp, want)
+				e.number, about.Value(0, "returned", stampText(e.stamp, want)),
+				about.Value(0, "should be", stampText(want, e.stamp)))
 		}
 	}
 }
@@ -130,14 +134,15 @@ func (c *Cast[S]) expectCount(number func(S) uint64, numbers []uint64) {
 		texts = append(texts, stamps[len(stamps)-1].String())
 	}
 	if now := message.String(); now != sent {
-		b := broken(FrozenStamps, "Receive on process 0 changed the message's timestamp from %s to %s", sent, now)
+		b := broken(FrozenStamps, "Receive on process 0 changed the message's timestamp from %s to %s",
+			about.Value(0, "message before", sent), about.Value(0, "message after", now))
 		c.Fail(b.Because("Receive must not change its argument, because other processes may receive the same message."))
 	}
 	countsDifferently := false
 	for i, s := range stamps {
 		if now := s.String(); now != texts[i] {
 			fail(c.World, FrozenStamps, "process 0 had an event with the timestamp %s, which has changed to %s",
-				texts[i], now)
+				about.Value(0, "returned", texts[i]), about.Value(0, "changed to", now))
 		}
 		if number(s) == uint64(i+1) {
 			continue
@@ -146,7 +151,7 @@ func (c *Cast[S]) expectCount(number func(S) uint64, numbers []uint64) {
 		grows := i == 0 || number(s) > number(stamps[i-1])
 		if !grows || !c.tolerate.has(OtherCounts) {
 			fail(c.World, c.rule, "calling Tick, Send and Receive in turn on process 0 returned the timestamps %s; "+
-				"each event must add 1", strings.Join(texts, ", "))
+				"each event must add 1", about.Value(0, "returned", strings.Join(texts, ", ")))
 		}
 	}
 	if countsDifferently {

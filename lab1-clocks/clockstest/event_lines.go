@@ -17,21 +17,18 @@ const (
 	byTheTest = "clock"
 )
 
-// lineOf returns the log line of an event, such as "send m3 at 5 (process 1)". stamp is the timestamp as text.
-func lineOf[S any](e Event[S], stamp string, isCarried bool) trace.Event {
-	text := string(e.Deed) + " at " + stamp
+// lineOf returns the log line of an event, such as "send m3 at 5 (process 1)". stamp is what the clock has returned.
+func lineOf[S any](e Event[S], stamp snapshot, isCarried bool) trace.Event {
+	text := string(e.Deed) + " at " + stamp.text
 	if e.Deed != Tick {
-		text = string(e.Deed) + " m" + strconv.FormatInt(e.Message, 10) + " at " + stamp
+		text = string(e.Deed) + " m" + strconv.FormatInt(e.Message, 10) + " at " + stamp.text
 	}
-	clock := trace.ClockEvent{Deed: string(e.Deed), Message: e.Message, IsCarried: isCarried, Stamp: stamp}
+	clock := trace.ClockEvent{Deed: string(e.Deed), Message: e.Message, IsCarried: isCarried, Stamp: stamp.short}
 	switch s := any(e.Stamp).(type) {
 	case clocksapi.Stamp:
 		clock.Numbers = []uint64{s.Time, uint64(s.Process)}
 	case clocksapi.Vector:
 		clock.Numbers = s
-		if len(s) > mostEntries {
-			clock.Stamp = stampText(s, nil)
-		}
 	}
 	return trace.Event{Kind: trace.LogLine, Key: byTheTest, Text: text, Payload: clock.Payload()}
 }
@@ -42,6 +39,28 @@ func stampOf(numbers []uint64) clocksapi.Stamp {
 }
 
 func vectorOf(numbers []uint64) clocksapi.Vector { return numbers }
+
+// A snapshot keeps what a timestamp was when a clock returned it.
+type snapshot struct {
+	text, short string           // see stampText
+	long        clocksapi.Vector // a copy, if short isn't text
+}
+
+func snapshotOf(stamp fmt.Stringer) snapshot {
+	text := stamp.String()
+	if v, ok := stamp.(clocksapi.Vector); ok && len(v) > mostEntries {
+		return snapshot{text: text, short: stampText(v, nil), long: slices.Clone(v)}
+	}
+	return snapshot{text: text, short: text}
+}
+
+// versus returns the snapshot for a message that compares it with what the timestamp is now.
+func (s snapshot) versus(now any) string {
+	if s.long == nil {
+		return s.text
+	}
+	return stampText(s.long, now)
+}
 
 // mostEntries is the length of the longest vector that messages and pictures write in full.
 const mostEntries = 16

@@ -3,6 +3,7 @@ package clockstest
 import (
 	"fmt"
 
+	"distlabs/labrpc/about"
 	"distlabs/labrpc/trace"
 )
 
@@ -27,6 +28,11 @@ type Event[S any] struct {
 // String describes an event, such as "process 1 sent message 3 with the timestamp (0,5,2)".
 func (e Event[S]) String() string {
 	return fmt.Sprintf("%s with the timestamp %s", e.what(), stampText(e.Stamp, nil))
+}
+
+// stating prints the event's timestamp, or a part of it. The picture shows it in the process's row, under a key.
+func (e Event[S]) stating(key string, stamp any) *about.Arg {
+	return about.Value(e.Process, key, stamp)
 }
 
 func (e Event[S]) what() string {

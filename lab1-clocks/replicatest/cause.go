@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"distlabs/labrpc/about"
 	"distlabs/labrpc/trace"
 )
 
@@ -65,7 +66,8 @@ func (h *history) checkOrigins(v view, e *trace.Event) *trace.RuleError {
 			default:
 				continue
 			}
-			return Rules.BrokenAt(OnlyCurrentValues, e, "server %d shows %s=%s%s", e.Node, key, short(value), fault)
+			return Rules.BrokenAt(OnlyCurrentValues, e, "server %d shows %s=%s%s",
+				e.Node, key, about.With(short(value), about.Item(e.Node, storesKey, key+"="+short(value))), fault)
 		}
 	}
 	return nil
@@ -108,6 +110,7 @@ func (h *history) explain(f fact, e *trace.Event) (b *trace.RuleError) {
 			e.Node, root, f)
 	}
 	b.Cite(s.at.ID)
+	b.Mark(f.on(e.Node), about.Item(e.Node, storesKey, root))
 	h.showFact(b, e.Node, f, chain)
 	if r := server.restart; r != nil && r.ID > f.call.ID {
 		b.Show(r, "Server %d restarted at %s.", e.Node, r.Time())
@@ -130,6 +133,7 @@ func (h *history) explainLag(server, holder int, f fact, limit time.Duration) (b
 		b = Rules.Broken(WritesSpread, "after %v, server %d still lacks %s, which server %d has", limit, server, f, holder)
 	}
 	b.Nodes = []int{server, holder}
+	b.Mark(f.on(server), f.on(holder))
 	h.showFact(b, server, f, nil)
 	return b
 }

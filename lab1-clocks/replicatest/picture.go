@@ -1,11 +1,8 @@
 package replicatest
 
 import (
-	"cmp"
-	"fmt"
-	"strings"
-
 	"distlabs/labrpc"
+	"distlabs/labrpc/about"
 	"distlabs/labrpc/explore"
 )
 
@@ -29,22 +26,33 @@ func (c *Cluster) statesOf(id labrpc.NodeID) []explore.State {
 	if !c.IsLastLook() {
 		values = values.only(watched)
 	}
+	items := values.items()
 	return []explore.State{
-		{Key: storesKey, Value: values.String(), Known: true},
-		{Key: "neighbours", Value: c.links.neighboursOf(id), Known: true},
+		explore.List(explore.State{Key: storesKey, Value: "nothing", Known: true}, items, len(items), explore.Named),
+		c.links.neighboursOf(id),
 	}
 }
 
-// neighboursOf returns a text such as "1, 3". It is "all" while no link is cut, so that the picture draws no lines.
-func (l links) neighboursOf(id labrpc.NodeID) string {
+// neighboursOf returns a list such as "1, 3". It is "all" while no link is cut, so that the picture draws no lines.
+func (l links) neighboursOf(id labrpc.NodeID) explore.State {
+	state := explore.State{Key: "neighbours", Value: "all", Known: true}
 	if l == allLinks() {
-		return "all"
+		return state
 	}
-	var neighbours []string
+	var neighbours []int
 	for other, works := range l[id] {
 		if works && other != int(id) {
-			neighbours = append(neighbours, fmt.Sprint(other))
+			neighbours = append(neighbours, other)
 		}
 	}
-	return cmp.Or(strings.Join(neighbours, ", "), "none")
+	state.Value = "none"
+	return explore.List(state, neighbours, len(neighbours), explore.Named)
+}
+
+// on prints a fact, and marks its value in a server's list. If the value should be there but isn't, the picture says so.
+func (f fact) on(server int) *about.Arg {
+	if f.isGone || f.value == "" {
+		return about.With(f, about.Item(server, storesKey, f.write))
+	}
+	return about.With(f, about.Missing(server, storesKey, f.write))
 }

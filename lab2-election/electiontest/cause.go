@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"distlabs/labrpc"
+	"distlabs/labrpc/about"
 	"distlabs/labrpc/trace"
 )
 
@@ -16,7 +17,7 @@ func because(b *trace.RuleError, cause string, events trace.Calls) {
 	if cause == "" {
 		return
 	}
-	b.Text = cause + "; " + b.Text
+	b.Reword("%s; %s", cause, b.Text)
 	for _, m := range events {
 		show(b, m)
 	}
@@ -106,14 +107,20 @@ func answers(all trace.Calls, m *trace.Call) bool {
 
 // choice describes which process p considers the coordinator. It returns false if there is none, or if it is
 // down.
-func (r *record) choice(p int, e interface{ Chosen() (labrpc.NodeID, bool) }) (text string, up bool) {
+func (r *record) choice(p int, e interface{ Chosen() (labrpc.NodeID, bool) }) (text about.Phrase, up bool) {
 	chosen, ok := e.Chosen()
+	coordinator := about.Value(p, coordinatorKey, coordinatorIs(chosen, ok).Value)
 	if !ok {
-		return fmt.Sprintf("process %d has no coordinator", p), false
+		return about.Say("process %d has no coordinator", about.With(p, coordinator)), false
 	}
-	text = fmt.Sprintf("process %d thinks the coordinator is process %d", p, chosen)
+	text = about.Say("process %d thinks the coordinator is %s", p, coordinator)
 	if crash := r.crash(int(chosen)); crash != nil {
-		return fmt.Sprintf("%s, which crashed at %s", text, crash.Time()), false
+		return about.Say("%v, which crashed at %s", text, crash.Time()), false
 	}
 	return text, true
+}
+
+// lockIs prints the number of a process, and marks the state of its lock.
+func lockIs[N ~int](p N, state string) *about.Arg {
+	return about.With(p, about.Value(p, lockKey, state))
 }

@@ -17,7 +17,7 @@ const releaseKeepsNumber = "A RELEASE must have the same process and number as t
 // secondHolder explains why a process got the lock at event e while another one held it.
 func (c *holderChecker) secondHolder(e *trace.Event) *trace.RuleError {
 	b := Rules.Broken(AtMostOneHolder, "process %d got the lock while process %d held it (since %s)",
-		e.Node, c.holder.Node, trace.Seconds(c.holder.At))
+		lockIs(e.Node, lockHeld), lockIs(c.holder.Node, lockHeld), trace.Seconds(c.holder.At))
 	b.Nodes = []int{c.holder.Node, e.Node}
 	b.Evidence = []int64{c.holder.ID, e.ID}
 	// The GRANT, and the message that led to it.
@@ -287,7 +287,7 @@ func (u *Users) standstill(what string) *trace.RuleError {
 			if text, up := u.record.choice(int(p), m); up {
 				b.Show(nil, "%s", text)
 			} else {
-				b.Text += "; " + text
+				b.Add("; %s", text)
 			}
 			if chosen, known := m.Chosen(); known {
 				u.record.showUnnoticed(b, int(chosen))

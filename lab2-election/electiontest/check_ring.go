@@ -6,6 +6,7 @@ import (
 
 	"distlabs/lab2-election/electionapi"
 	"distlabs/labrpc"
+	"distlabs/labrpc/about"
 	"distlabs/labrpc/trace"
 )
 
@@ -102,18 +103,18 @@ func (c *ringChecker) election(e *trace.Event, args *electionapi.RingElectionArg
 	if len(list) == 0 || list[len(list)-1] != labrpc.NodeID(e.From) {
 		return Rules.BrokenAt(ListIsTheLiving, e,
 			"process %d sent an ELECTION with the list %v, which doesn't end with its own number",
-			e.From, args.List)
+			e.From, about.Value(e.From, "list sent", args.List))
 	}
 	rest := list[:len(list)-1]
 	switch {
 	case slices.Contains(rest, labrpc.NodeID(e.From)):
 		return Rules.BrokenAt(ListIsTheLiving, e,
 			"process %d sent an ELECTION with the list %v, which contains its own number twice",
-			e.From, args.List)
+			e.From, about.Value(e.From, "list sent", args.List))
 	case int(args.Initiator) == e.From && len(rest) > 0:
 		return Rules.BrokenAt(ListIsTheLiving, e,
 			"process %d started an ELECTION with the list %v; the initial list must contain only the initiator",
-			e.From, args.List)
+			e.From, about.Value(e.From, "list sent", args.List))
 	case int(args.Initiator) != e.From && !c.lists[c.listKey(e.From, args.Initiator, rest)]:
 		return c.inventedList(e, args, rest)
 	}
@@ -139,11 +140,12 @@ func (c *ringChecker) coordinator(e *trace.Event, args *electionapi.RingCoordina
 		return c.listNotReturned(e, args)
 	case checksHops && args.Hops < 1:
 		return Rules.BrokenAt(OneTurn, e, "process %d sent a COORDINATOR with hops = %d; the count starts at 1",
-			e.From, args.Hops)
+			e.From, about.Value(e.From, "hops sent", args.Hops))
 	case checksHops && args.Hops > len(args.Living):
 		return Rules.BrokenAt(OneTurn, e, "process %d sent process %d's COORDINATOR (round %d) with hops = %d, but "+
 			"its list has only %d processes; the message must be discarded once hops equals the length of the list",
-			e.From, args.Initiator, args.Round, args.Hops, len(args.Living))
+			e.From, args.Initiator, args.Round, about.Value(e.From, "hops sent", args.Hops),
+			about.Value(e.From, "length of the list", len(args.Living)))
 	}
 	sender := e.From
 	c.allowShortcut(e, func() { c.recordHops(sender, args) })

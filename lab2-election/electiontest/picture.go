@@ -1,11 +1,9 @@
 package electiontest
 
 import (
-	"cmp"
 	"fmt"
 	"reflect"
 	"slices"
-	"strings"
 
 	"distlabs/lab2-election/electionapi"
 	"distlabs/labrpc"
@@ -13,6 +11,8 @@ import (
 	"distlabs/labrpc/simtest"
 	"distlabs/labrpc/trace"
 )
+
+const coordinatorKey = "coordinator"
 
 // states returns whether a process is holding an election, and the coordinator that it has chosen.
 func (c *Electorate) states(p labrpc.NodeID) []explore.State {
@@ -49,12 +49,9 @@ func (c *Clients) states(p labrpc.NodeID) []explore.State {
 	if !ok {
 		return []explore.State{{Key: "queue", Value: simtest.NotFound, Known: true}}
 	}
-	var waiting []string
-	for _, q := range simtest.ValuesIn[labrpc.NodeID](field.Value) {
-		waiting = append(waiting, fmt.Sprint(q))
-	}
-	queue := cmp.Or(strings.Join(waiting, ", "), "empty")
-	return []explore.State{{Key: "queue", Value: queue, Known: true, Source: field.Source()}}
+	waiting := simtest.ValuesIn[labrpc.NodeID](field.Value)
+	queue := explore.State{Key: "queue", Value: "empty", Known: true, Source: field.Source()}
+	return []explore.State{explore.List(queue, waiting, len(waiting), explore.Named)}
 }
 
 // lockState returns whether a process's call of Lock is waiting or has returned.
@@ -73,7 +70,7 @@ func coordinatorIs(p labrpc.NodeID, known bool) explore.State {
 	if known {
 		value = fmt.Sprintf("process %d", p)
 	}
-	return explore.State{Key: "coordinator", Value: value}
+	return explore.State{Key: coordinatorKey, Value: value}
 }
 
 // weight returns a process's weight, unless the processes are numbered in the order of their weights.

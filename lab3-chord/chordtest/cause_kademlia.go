@@ -3,12 +3,24 @@ package chordtest
 import (
 	"distlabs/lab3-chord/peertest"
 	"distlabs/labrpc"
+	"distlabs/labrpc/about"
 	"distlabs/labrpc/trace"
 )
 
 // wrongContacts explains the first difference between the identifiers that node 0 has named for a target and those
 // that it should have named.
 func (g *Grove) wrongContacts(rule string, target uint64, named, want []uint64) *trace.RuleError {
+	b := g.firstWrongContact(rule, target, named, want)
+	return g.Past.CiteLast(b, findNode, 0).Mark(about.Value(0, "replied", named), about.Value(0, "expected", want))
+}
+
+// The methods of Kademlia whose replies the tests judge.
+const (
+	findNode  = "Kademlia.FindNode"
+	findValue = "Kademlia.FindValue"
+)
+
+func (g *Grove) firstWrongContact(rule string, target uint64, named, want []uint64) *trace.RuleError {
 	for i, id := range want {
 		if i >= len(named) {
 			return Rules.Broken(rule, "node 0 replied to FindNode for %d with %v, which is missing %d", target, named, id)

@@ -2,7 +2,6 @@ package chordtest
 
 import (
 	"cmp"
-	"fmt"
 	"maps"
 	"slices"
 	"time"
@@ -10,6 +9,7 @@ import (
 	"distlabs/lab3-chord/chordapi"
 	"distlabs/lab3-chord/peertest"
 	"distlabs/labrpc"
+	"distlabs/labrpc/about"
 	"distlabs/labrpc/trace"
 )
 
@@ -68,7 +68,7 @@ func (c *Ring) WaitForRing(rule string) {
 	c.Settle(limit, c.options.Stabilise/2, func() *trace.RuleError {
 		b := c.badRing(rule, deadline)
 		if b != nil {
-			b.Text += fmt.Sprintf("; this should have been repaired by %s, %s after the last change",
+			b.Add("; this should have been repaired by %s, %s after the last change",
 				trace.Seconds(deadline), peertest.Seconds(limit))
 		}
 		return b
@@ -97,7 +97,7 @@ func (c *Ring) ExpectKept(rule string) {
 	}
 	for _, key := range c.Keys() {
 		if !kept[key] {
-			c.failKey(rule, key, "the key %q is missing from State().Keys on every node in the ring", key)
+			c.failKey(rule, key, "the key %q is missing from State().Keys on every node in the ring", storedKey(key))
 		}
 	}
 }
@@ -125,11 +125,11 @@ func (c *Ring) badNeighbour(t truth, p labrpc.NodeID, s chordapi.RingState, rule
 	if s.Self != c.Contact(p) {
 		return Rules.Broken(HashIsSHA1,
 			"State on node %d returned Self = node %d with the identifier %v, not node %d with %v",
-			p, s.Self.Machine, s.Self.ID, p, id)
+			p, s.Self.Machine, about.Value(p, "Self", s.Self.ID), p, about.Value(p, "expected", id))
 	}
 	if most := c.options.Successors; len(s.Successors) > most {
 		return Rules.Broken(rule, "node %d has a list of %d successors (%s), but the Successors option is %d",
-			p, len(s.Successors), machines(s.Successors), most)
+			p, len(s.Successors), about.Value(p, successorsState, machines(s.Successors)), most)
 	}
 	if want := t.successors(id); !c.sameList(s.Successors, want, s.Self) {
 		return c.wrongSuccessors(rule, p, s.Successors, want)
@@ -148,7 +148,8 @@ func (c *Ring) badPredecessor(rule string, p labrpc.NodeID, s chordapi.RingState
 	if s.HasPredecessor {
 		why = c.gone(s.Predecessor.Machine)
 	}
-	return Rules.Broken(rule, "node %d's predecessor is %s, not node %d%v", p, predecessor(s), want.Machine, why)
+	return Rules.Broken(rule, "node %d's predecessor is %s, not node %d%v",
+		p, about.Value(p, predecessorState, predecessor(s)), about.Value(p, "expected", want.Machine), why)
 }
 
 // sameList reports whether the successor list of node self is correct.
@@ -197,7 +198,8 @@ func (c *Ring) badFingers() *trace.RuleError {
 // badTable returns a violation unless got, the finger table of node p, equals want.
 func (c *Ring) badTable(t truth, p labrpc.NodeID, got, want []chordapi.Contact) *trace.RuleError {
 	if len(got) != len(want) {
-		return Rules.Broken(FingerTable, "node %d's finger table has %d rows, not %d", p, len(got), len(want))
+		return Rules.Broken(FingerTable, "node %d's finger table has %d rows, not %d",
+			p, about.Value(p, "rows", len(got)), about.Value(p, "expected", len(want)))
 	}
 	for i := range want {
 		if got[i] != want[i] {

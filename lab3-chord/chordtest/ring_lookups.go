@@ -6,6 +6,7 @@ import (
 	"distlabs/lab3-chord/chordapi"
 	"distlabs/lab3-chord/peertest"
 	"distlabs/labrpc"
+	"distlabs/labrpc/about"
 )
 
 // ExpectOwner looks up an identifier from a node, and fails the test with rule unless it
@@ -44,7 +45,8 @@ func (c *Ring) ExpectShortPaths(lookups int, most float64) {
 		if float64(total) > most*float64(lookups) {
 			b := Rules.Broken(LogarithmicPath, "%d lookups among %d nodes took %d hops, an average of %.1f; the "+
 				"limit is %.1f; Lookup(%v) on node %d took %d",
-				done+1, len(c.Members()), total, float64(total)/float64(done+1), most, of.id, of.from, longest)
+				done+1, len(c.Members()), total, float64(total)/float64(done+1), most, of.id, of.from,
+				about.Value(of.from, "hops", longest))
 			c.explain(b, of)
 			c.Fail(b)
 		}
@@ -65,12 +67,12 @@ func (c *Ring) ExpectRoute(from labrpc.NodeID, id chordapi.ID, owner labrpc.Node
 	for i, r := range sent {
 		switch {
 		case i >= len(want):
-			c.Failf(Iterative, "Lookup(%v) on node %d sent %v after the path had ended with %s",
-				id, from, peertest.Sent(r), want[i-1])
+			c.Fail(Rules.Broken(Iterative, "Lookup(%v) on node %d sent %v after the path had ended with %s",
+				id, from, peertest.Sent(r), want[i-1]).HappenedAt(r.Event))
 		case r.From != int(from) || fmt.Sprintf("%s to node %d", r.Method, r.To) != want[i]:
-			c.Failf(Iterative,
+			c.Fail(Rules.Broken(Iterative,
 				"during Lookup(%v) on node %d, node %d sent %v, but the next message on the path is %s from node %d",
-				id, from, r.From, peertest.Sent(r), want[i], from)
+				id, from, r.From, peertest.Sent(r), want[i], from).HappenedAt(r.Event))
 		}
 	}
 	switch {
@@ -80,11 +82,13 @@ func (c *Ring) ExpectRoute(from labrpc.NodeID, id chordapi.ID, owner labrpc.Node
 		c.Failf(Iterative, "Lookup(%v) on node %d returned without sending %v", id, from, want[len(sent)])
 	case found.Owner != c.Contact(owner):
 		c.Failf(Iterative, "Lookup(%v) on node %d found node %d, but nodes %v lead to node %d",
-			id, from, found.Owner.Machine, via, owner)
+			id, from, about.Value(from, "Lookup found", found.Owner.Machine), about.Nodes(via, via...),
+			about.Value(from, "owner", owner))
 	case found.Hops != len(via) || found.Timeouts != 0:
 		c.Failf(Iterative, "Lookup(%v) on node %d returned Hops = %d and Timeouts = %d, but it called %d nodes up to "+
 			"the owner's predecessor, and all of them replied",
-			id, from, found.Hops, found.Timeouts, len(via))
+			id, from, about.Value(from, "Hops", found.Hops), about.Value(from, "Timeouts", found.Timeouts),
+			about.Value(from, "nodes called", len(via)))
 	}
 }
 

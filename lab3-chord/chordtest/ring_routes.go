@@ -5,6 +5,7 @@ import (
 
 	"distlabs/lab3-chord/chordapi"
 	"distlabs/labrpc"
+	"distlabs/labrpc/about"
 	"distlabs/labrpc/trace"
 )
 
@@ -52,7 +53,8 @@ func (t truth) badRoute(asked []chordapi.Contact, id chordapi.ID) *trace.RuleErr
 			continue
 		}
 		return Rules.Broken(ClosestPreceding, "Lookup(%v) on node %d went from node %d to node %d, %s; expected node %d",
-			id, start.Machine, from.Machine, to.Machine, why, t.next(from.ID, id).Node.Machine)
+			id, start.Machine, from.Machine, about.Value(from.Machine, "went to", to.Machine), why,
+			about.Value(from.Machine, "expected", t.next(from.ID, id).Node.Machine))
 	}
 	return nil
 }

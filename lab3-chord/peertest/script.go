@@ -37,7 +37,8 @@ func (s *Script) Send(to labrpc.NodeID, method string, args, reply any) bool {
 // MustSend is like Send, but the receiver is up. If it does not reply, rule is violated.
 func (s *Script) MustSend(rule string, to labrpc.NodeID, method string, args, reply any) {
 	if !s.Send(to, method, args, reply) {
-		s.World.Failf(rule, "node %d is up but didn't respond to %s from node %d", to, method, s.Node)
+		s.World.FailOn(method, to, rule, "%s is up but didn't respond to %s from %s",
+			s.World.NodeName(to), method, s.World.NodeName(s.Node))
 	}
 }
 
@@ -50,7 +51,8 @@ func (s *Script) Got(method string) int { return len(s.Arrivals(method)) }
 func (s *Script) WaitFor(rule, method string) {
 	const limit = 20 * time.Second
 	if !s.World.Await(limit, func() bool { return s.Got(method) > 0 }) {
-		s.World.FailLate(s.World.Rules.Broken(rule, "node %d received no %s within %s", s.Node, method, Seconds(limit)))
+		s.World.FailLate(s.World.Rules.Broken(rule, "%s received no %s within %s",
+			s.World.NodeName(s.Node), method, Seconds(limit)))
 	}
 }
 

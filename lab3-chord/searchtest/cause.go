@@ -9,6 +9,7 @@ import (
 	"distlabs/lab3-chord/chordapi"
 	"distlabs/lab3-chord/peertest"
 	"distlabs/labrpc"
+	"distlabs/labrpc/about"
 	"distlabs/labrpc/trace"
 )
 
@@ -21,10 +22,11 @@ func (h *Hub) lastNews(owner labrpc.NodeID) peertest.Reason {
 // wrongNeighbours explains why servent m must have the neighbours want, and not got.
 func (o *Overlay) wrongNeighbours(m labrpc.NodeID, got, want []labrpc.NodeID) *trace.RuleError {
 	other := peertest.Difference(got, want)
-	b := Rules.Broken(NeighboursOfEachOther, "servent %d's neighbours are %v; expected %v", m, got, want)
+	b := Rules.Broken(NeighboursOfEachOther, "servent %d's neighbours are %v; expected %v",
+		m, about.Value(m, neighboursState, got), about.Value(m, "expected", want))
 	for _, c := range o.Past.Sent("Servent.Connect") {
 		if ends := []int{c.From, c.To}; slices.Contains(ends, int(m)) && slices.Contains(ends, int(other)) {
-			b.Show(c.Event, "Servent %d sent %v.", c.From, peertest.Sent(c))
+			b.Show(c.Event, "Servent %d sent %v.", c.From, o.Request(c))
 		}
 	}
 	return b
@@ -42,7 +44,7 @@ func (s *PlayedServent) wrongTTLs(method string, id chordapi.MessageID, got, wan
 			last.Method, last.From, peertest.MomentOf(last.Event))
 	}
 	return Rules.Broken(Horizon, "servent %d received %s %v with TTLs %v instead of %v; %s",
-		s.Node, what, id, got, want, why)
+		s.Node, what, id, about.Value(s.Node, "TTLs received", got), about.Value(s.Node, "expected", want), why)
 }
 
 // failHits fails the test because the servent has received hits from the servents got, and not from owners. The rule
@@ -64,7 +66,8 @@ func (s *PlayedServent) failHits(id chordapi.MessageID, hits []chordapi.Hit, got
 		}
 	}
 	s.o.Failf(ReversePath, "servent %d received %s for query %v (%q); it should have received %s",
-		s.Node, sentBy("Hit", got), id, query, sentBy("Hit", owners))
+		s.Node, about.Value(s.Node, "received", sentBy("Hit", got)), id, query,
+		about.Value(s.Node, "expected", sentBy("Hit", owners)))
 }
 
 // found reports whether a servent has sent a Hit with files of owner for a query.
@@ -104,7 +107,7 @@ func (n *Tiers) noSupernode(m labrpc.NodeID) *trace.RuleError {
 	if i := slices.IndexFunc(n.knows[m], n.Net().Up); i >= 0 {
 		why = fmt.Sprintf(", even though the node has always known about supernode %d, which is up", n.knows[m][i])
 	}
-	return Rules.Broken(BelongsToOne, "node %d's Supernode method returned false after a search%s", m, why)
+	return Rules.Broken(BelongsToOne, "node %d's Supernode method returned false after a search%s", unattached(m), why)
 }
 
 // whyMissing describes why a search through the supernode own has not found the files of owner.
@@ -154,17 +157,17 @@ func (w *SearchWorld) earlierUse(search *trace.Call, before time.Duration) peert
 	if first == nil {
 		return peertest.Reason{}
 	}
-	why := peertest.Because("; other nodes ignore an ID that they have seen, and node %d had already used this "+
-		"search's ID, %v, at %v", first.From, args.ID, peertest.MomentOf(first.Event))
-	return w.withCrash(why, fmt.Sprintf("node %d", search.From), labrpc.NodeID(search.From))
+	why := peertest.Because("; other nodes ignore an ID that they have seen, and %s had already used this "+
+		"search's ID, %v, at %v", w.NodeName(labrpc.NodeID(first.From)), args.ID, peertest.MomentOf(first.Event))
+	return w.withCrash(why, w.NodeName(labrpc.NodeID(search.From)), labrpc.NodeID(search.From))
 }
 
 // showSilentNeighbour adds the last query with this method that got no reply, and reports whether there is one.
 func (w *SearchWorld) showSilentNeighbour(b *trace.RuleError, method string) bool {
 	for _, c := range slices.Backward(w.Past.Sent(method)) {
 		if silence := w.Past.Unanswered(c); silence != "" {
-			sent := peertest.Because("Node %d sent %v%s", c.From, peertest.Sent(c), silence)
-			b.Show(c.Event, "%v.", w.withCrash(sent, fmt.Sprintf("node %d", c.To), labrpc.NodeID(c.To)))
+			sent := peertest.Because("Node %d sent %v%s", c.From, w.Request(c), silence)
+			b.Show(c.Event, "%v.", w.withCrash(sent, w.NodeName(labrpc.NodeID(c.To)), labrpc.NodeID(c.To)))
 			return true
 		}
 	}
@@ -177,12 +180,12 @@ func (n *Tiers) surplusHit(m labrpc.NodeID, query string, hit chordapi.Hit) *tra
 	if !n.Net().Up(hit.Owner) {
 		return Rules.Broken(NoStaleEntry,
 			"node %d's search for %q found %q at node %d, which crashed at %v; Expiry is %s",
-			m, query, hit.File.Name, hit.Owner, n.Past.Crash(hit.Owner), peertest.Seconds(n.Options.Expiry))
+			m, query, found(m, hit), hit.Owner, n.Past.Crash(hit.Owner), peertest.Seconds(n.Options.Expiry))
 	}
 	return Rules.Broken(AnswersAreTrue,
 		"node %d's search for %q found %q at node %d, but either that node doesn't share the file or the query "+
 			"didn't reach its supernode",
-		m, query, hit.File.Name, hit.Owner)
+		m, query, found(m, hit), hit.Owner)
 }
 
 // wrongContent explains that the transfer has returned other data than want.
@@ -191,9 +194,10 @@ func (t *Transfer) wrongContent(want []byte) *trace.RuleError {
 	for same < min(len(t.data), len(want)) && t.data[same] == want[same] {
 		same++
 	}
-	return Rules.Broken(StraightFromOwner, "node %d's Get for %q returned %d bytes, but node %d has %d; the contents "+
+	return Rules.Broken(StraightFromOwner, "%s's Get for %q returned %d bytes, but %s has %d; the contents "+
 		"match up to offset %d, and the block size is %d bytes",
-		t.to, t.hit.File.Name, len(t.data), t.hit.Owner, len(want), same, chordapi.BlockSize)
+		t.w.NodeName(t.to), shared(t.hit), about.Value(t.to, "bytes received", len(t.data)), t.w.NodeName(t.hit.Owner),
+		about.Value(t.hit.Owner, "bytes of the file", len(want)), same, chordapi.BlockSize)
 }
 
 // noMatch explains a hit whose name does not match the query.
@@ -202,7 +206,7 @@ func noMatch(hit chordapi.Hit, query string) *trace.RuleError {
 	if strings.TrimSpace(query) == "" {
 		why = "but a query with no words shouldn't match anything"
 	}
-	return Rules.Broken(AnswersAreTrue, "the search for %q found %q, %s", query, hit.File.Name, why)
+	return Rules.Broken(AnswersAreTrue, "the search for %q found %q, %s", query, found(about.EveryNode, hit), why)
 }
 
 // listHits describes the first few hits.
@@ -224,7 +228,7 @@ func listHits(hits []chordapi.Hit) string {
 func (w *SearchWorld) lastFrom(p labrpc.NodeID, methods ...string) (why peertest.Reason) {
 	for _, method := range methods {
 		if c := w.Past.Sent(method).From(int(p)).Last(); c != nil {
-			why = peertest.Because("%v; it sent its last %v%s", why, peertest.Sent(c), w.Past.Unanswered(c))
+			why = peertest.Because("%v; it sent its last %v%s", why, w.Request(c), w.Past.Unanswered(c))
 		}
 	}
 	return w.withCrash(why, "it", p)

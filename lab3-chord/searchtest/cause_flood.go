@@ -11,13 +11,13 @@ import (
 	"distlabs/labrpc"
 )
 
-// String returns the senders and their TTLs.
-func (a *arrival) String() string {
+// senders describes the senders of an arrival and their TTLs.
+func (j *floodChecker) senders(a *arrival) peertest.Reason {
 	var out []string
 	for _, m := range slices.Sorted(maps.Keys(a.from)) {
-		out = append(out, fmt.Sprintf("node %d with a TTL of %d", m, a.from[m]))
+		out = append(out, fmt.Sprintf("%s with a TTL of %d", j.nameOf(m), a.from[m]))
 	}
-	return fmt.Sprintf("%s at %v", strings.Join(out, " and from "), a.Moment)
+	return peertest.Because("%s at %v", strings.Join(out, " and from "), a.Moment)
 }
 
 // copyAt describes the last further copy of the question that has reached a node.
@@ -46,13 +46,13 @@ func (j *floodChecker) lostHit(origin, answers, owner labrpc.NodeID) peertest.Re
 	switch {
 	case last == nil:
 		if got := f.first[int(answers)]; got != nil {
-			return peertest.Because("; node %d received the query from %v, but didn't send a hit for node %d",
-				answers, got, owner)
+			return peertest.Because("; %s received the query from %v, but didn't send a hit for %s",
+				j.nameOf(int(answers)), j.senders(got), j.nameOf(int(owner)))
 		}
 		return peertest.Reason{}
 	case last.to == int(origin):
-		return peertest.Because("; node %d sent its hit to node %d at %v", last.from, last.to, last.Moment)
+		return peertest.Because("; %s sent its hit to %s at %v", j.nameOf(last.from), j.nameOf(last.to), last.Moment)
 	}
-	return peertest.Because("; node %d sent the hit at %v to node %d, which has not forwarded it",
-		last.from, last.Moment, last.to)
+	return peertest.Because("; %s sent the hit at %v to %s, which has not forwarded it",
+		j.nameOf(last.from), last.Moment, j.nameOf(last.to))
 }

@@ -7,6 +7,7 @@ import (
 	"distlabs/lab3-chord/chordapi"
 	"distlabs/lab3-chord/peertest"
 	"distlabs/labrpc"
+	"distlabs/labrpc/about"
 	"distlabs/labrpc/trace"
 )
 
@@ -36,8 +37,8 @@ func (w *SearchWorld) checkHits(asker labrpc.NodeID, query string, hits, must []
 		w.checkHit(hit, query)
 		key := fmt.Sprint(hit.Owner, hit.File.Name)
 		if seen[key] {
-			fail(Rules.Broken(AnswersAreTrue, "node %d's search for %q returned %q at node %d twice",
-				asker, query, hit.File.Name, hit.Owner).
+			fail(Rules.Broken(AnswersAreTrue, "%s's search for %q returned %q at %s twice",
+				w.NodeName(asker), query, found(asker, hit), w.NodeName(hit.Owner)).
 				Because("A search can learn of the same file more than once. In KaZaA, for example, a node's old "+
 					"supernode lists its files until they expire."), hit.Owner)
 		}
@@ -50,8 +51,9 @@ func (w *SearchWorld) checkHits(asker labrpc.NodeID, query string, hits, must []
 	}
 	for _, hit := range must {
 		if hit.Owner != asker && !slices.Contains(hits, hit) {
-			fail(Rules.Broken(AnswerIsComplete, "node %d's search for %q found %s; %q at node %d is missing%s",
-				asker, query, listHits(hits), hit.File.Name, hit.Owner, why(hit.Owner)), hit.Owner)
+			fail(Rules.Broken(AnswerIsComplete, "%s's search for %q found %s; %q at %s is missing%s",
+				w.NodeName(asker), query, listHits(hits), notFound(asker, hit), w.NodeName(hit.Owner), why(hit.Owner)),
+				hit.Owner)
 		}
 	}
 }
@@ -70,9 +72,10 @@ func (w *SearchWorld) checkHit(hit chordapi.Hit, query string) {
 	}
 	own := w.shares[hit.Owner]
 	if file := own.Items[i].File; hit.File != file || hit.Bandwidth != own.Bandwidth {
-		w.Failf(AnswersAreTrue, "the search found %q at node %d with %d bytes, %d kbit/s and bandwidth %d, but the "+
+		w.Failf(AnswersAreTrue, "the search found %q at %s with %d bytes, %d kbit/s and bandwidth %d, but the "+
 			"node shares it with %d bytes, %d kbit/s and bandwidth %d",
-			hit.File.Name, hit.Owner, hit.File.Size, hit.File.Rate, hit.Bandwidth, file.Size, file.Rate, own.Bandwidth)
+			found(about.EveryNode, hit), w.NodeName(hit.Owner), hit.File.Size, hit.File.Rate, hit.Bandwidth, file.Size,
+			file.Rate, own.Bandwidth)
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 	"distlabs/lab3-chord/chordapi"
 	"distlabs/lab3-chord/peertest"
 	"distlabs/labrpc"
+	"distlabs/labrpc/about"
 )
 
 // A PlayedServent is a scripted servent. It acknowledges and records the messages that
@@ -91,7 +92,8 @@ func (s *PlayedServent) ExpectPongs(id chordapi.MessageID, servents ...labrpc.No
 	slices.Sort(got)
 	if !slices.Equal(got, servents) {
 		s.o.Failf(ReversePath, "servent %d received %s for ping %v; it should have received %s",
-			s.Node, sentBy("pong", got), id, sentBy("pong", servents))
+			s.Node, about.Value(s.Node, "received", sentBy("pong", got)), id,
+			about.Value(s.Node, "expected", sentBy("pong", servents)))
 	}
 }
 

@@ -160,7 +160,8 @@ func (h *Hub) search(p labrpc.NodeID, query string, must []chordapi.Hit) []chord
 		return nil
 	}
 	if !ok {
-		h.Failf(AnswerIsComplete, "peer %d's search for %q returned false, although the index is up", p, query)
+		h.FailOn("Index.Query", h.Options.Index, AnswerIsComplete,
+			"peer %d's search for %q returned false, although the index is up", p, query)
 	}
 	h.ExpectCount(OneQuestion, h.Past.Requests.Calls(before).Of("Index.Query").From(int(p)), "Index.Query", 1, 1)
 	h.checkHits(p, query, hits, must, h.lastNews, func(hit chordapi.Hit) *trace.RuleError {
@@ -169,7 +170,7 @@ func (h *Hub) search(p labrpc.NodeID, query string, must []chordapi.Hit) []chord
 		}
 		return Rules.Broken(NoStaleEntry,
 			"peer %d's search for %q found %q at peer %d, which no longer shares it%s",
-			p, query, hit.File.Name, hit.Owner, h.lastNews(hit.Owner))
+			p, query, found(p, hit), hit.Owner, h.lastNews(hit.Owner))
 	})
 	return hits
 }

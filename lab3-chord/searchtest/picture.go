@@ -9,6 +9,7 @@ import (
 	"distlabs/lab3-chord/chordapi"
 	"distlabs/lab3-chord/peertest"
 	"distlabs/labrpc"
+	"distlabs/labrpc/about"
 	"distlabs/labrpc/explore"
 	"distlabs/labrpc/simtest"
 )
@@ -124,3 +125,21 @@ func (w *SearchWorld) files(p labrpc.NodeID) (states []explore.State) {
 
 // hitText returns the name of a hit in the list of what a search has found.
 func hitText(file string, owner labrpc.NodeID) string { return fmt.Sprintf("%q at %d", file, owner) }
+
+// found prints the name of a hit's file, and marks the hit in what a node's search has found.
+func found(asker labrpc.NodeID, hit chordapi.Hit) *about.Arg {
+	return about.With(hit.File.Name, about.Item(asker, foundState, hitText(hit.File.Name, hit.Owner)))
+}
+
+// notFound is like found for a hit that the search lacks. It also marks the file at its owner.
+func notFound(asker labrpc.NodeID, hit chordapi.Hit) *about.Arg {
+	return about.With(shared(hit), about.Missing(asker, foundState, hitText(hit.File.Name, hit.Owner)))
+}
+
+// shared prints the name of a hit's file, and marks it at its owner.
+func shared(hit chordapi.Hit) *about.Arg { return about.Item(hit.Owner, sharesState, hit.File.Name) }
+
+// unattached prints the number of a node that has no supernode.
+func unattached(p labrpc.NodeID) *about.Arg {
+	return about.With(p, about.Value(p, supernodeState, "none"))
+}

@@ -2,11 +2,9 @@ package searchtest
 
 import (
 	"bytes"
-	"fmt"
 	"time"
 
 	"distlabs/lab3-chord/chordapi"
-	"distlabs/lab3-chord/peertest"
 	"distlabs/labrpc"
 )
 
@@ -34,7 +32,7 @@ func (w *SearchWorld) Get(to labrpc.NodeID, hit chordapi.Hit) *Transfer {
 
 // wait waits until Get has returned.
 func (t *Transfer) wait() {
-	t.w.Within(StraightFromOwner, fmt.Sprintf("Get of node %d", t.to), time.Minute, func() { <-t.done })
+	t.w.Within(StraightFromOwner, "Get of "+t.w.NodeName(t.to), time.Minute, func() { <-t.done })
 }
 
 // content returns the file as its owner has it.
@@ -46,8 +44,8 @@ func (t *Transfer) Succeeds() {
 	want := t.content()
 	switch {
 	case !t.ok:
-		t.w.Failf(StraightFromOwner, "node %d's Get for %q returned false, although node %d has the file",
-			t.to, t.hit.File.Name, t.hit.Owner)
+		t.w.Failf(StraightFromOwner, "%s's Get for %q returned false, although %s has the file",
+			t.w.NodeName(t.to), shared(t.hit), t.w.NodeName(t.hit.Owner))
 	case !bytes.Equal(t.data, want):
 		t.w.Fail(t.wrongContent(want))
 	}
@@ -60,14 +58,14 @@ func (t *Transfer) Fails() {
 	t.wait()
 	if t.ok && t.w.item(t.hit) < 0 {
 		t.w.Fail(Rules.Broken(StraightFromOwner,
-			"node %d's Get for %q returned true, although node %d does not have the file",
-			t.to, t.hit.File.Name, t.hit.Owner).
+			"%s's Get for %q returned true, although %s does not have the file",
+			t.w.NodeName(t.to), t.hit.File.Name, t.w.NodeName(t.hit.Owner)).
 			Because("Get must return false unless it has received the whole file."))
 	}
 	if t.ok && !bytes.Equal(t.data, t.content()) {
-		t.w.Fail(Rules.Broken(StraightFromOwner, "node %d's Get for %q returned %d bytes and true, although node %d "+
+		t.w.Fail(Rules.Broken(StraightFromOwner, "%s's Get for %q returned %d bytes and true, although %s "+
 			"crashed before sending the whole file",
-			t.to, t.hit.File.Name, len(t.data), t.hit.Owner).
+			t.w.NodeName(t.to), t.hit.File.Name, len(t.data), t.w.NodeName(t.hit.Owner)).
 			Because("Get must return false unless it has received the whole file."))
 	}
 	t.w.straight()
@@ -77,8 +75,9 @@ func (t *Transfer) Fails() {
 func (w *SearchWorld) straight() {
 	for _, c := range w.Past.Sent("Library.Fetch") {
 		if !w.fetches[[2]labrpc.NodeID{labrpc.NodeID(c.From), labrpc.NodeID(c.To)}] {
-			w.Fail(Rules.Broken(StraightFromOwner, "node %d sent %v, but the receiver isn't the owner listed in the hit",
-				c.From, peertest.Sent(c)).
+			w.Fail(Rules.Broken(StraightFromOwner, "%s sent %v, but the receiver isn't the owner listed in the hit",
+				w.NodeName(labrpc.NodeID(c.From)), w.Request(c)).
+				HappenedAt(c.Event).
 				Because("Fetch a file from its owner. The index would be too slow if files passed through it."))
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"distlabs/lab3-chord/chordapi"
 	"distlabs/lab3-chord/peertest"
 	"distlabs/labrpc"
+	"distlabs/labrpc/about"
 	"distlabs/labrpc/simtest"
 	"distlabs/labrpc/trace"
 )
@@ -123,16 +124,17 @@ func (w *SearchWorld) ExpectOncePerPeriod(name string, period time.Duration) {
 		link := [2]int{c.From, c.To}
 		sent[link]++
 		if sent[link] > periods*3/2 {
-			w.Failf(OncePerPeriod, "node %d sent %v more than %d times in %d periods (Period is %s)",
-				c.From, peertest.Sent(c), periods*3/2, periods, peertest.Seconds(period))
+			w.Failf(OncePerPeriod, "%s sent %v more than %d times in %d periods (Period is %s)",
+				w.NodeName(labrpc.NodeID(c.From)), w.Request(c), periods*3/2, periods, peertest.Seconds(period))
 		}
 	}
 	inOrder := func(a, b [2]int) int { return slices.Compare(a[:], b[:]) }
 	for _, link := range slices.SortedFunc(maps.Keys(sent), inOrder) {
 		if times := sent[link]; times < periods*4/5 {
 			w.Fail(Rules.Broken(OncePerPeriod,
-				"node %d sent %s to node %d only %d times in %d periods (Period is %s)",
-				link[0], name, link[1], times, periods, peertest.Seconds(period)).
+				"%s sent %s to %s only %d times in %d periods (Period is %s)",
+				w.NodeName(labrpc.NodeID(link[0])), name, w.NodeName(labrpc.NodeID(link[1])),
+				about.Value(link[0], "times sent", times), periods, peertest.Seconds(period)).
 				Because("A peer must send this message once per Period, because other nodes rely on it to tell that " +
 					"the peer is up."))
 		}

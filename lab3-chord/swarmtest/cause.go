@@ -10,6 +10,7 @@ import (
 	"distlabs/lab3-chord/chordapi"
 	"distlabs/lab3-chord/peertest"
 	"distlabs/labrpc"
+	"distlabs/labrpc/about"
 	"distlabs/labrpc/trace"
 )
 
@@ -98,8 +99,10 @@ func (s *Swarm) wrongPeers(rule string, p labrpc.NodeID, torrent chordapi.InfoHa
 		why = peertest.Because("last announced itself at %v, and Forget is %s",
 			peertest.MomentOf(last.Event), peertest.Seconds(s.Options.Forget))
 	}
-	return Rules.Broken(rule, "the tracker replied to peer %d with the peers %v, not %v: peer %d %v",
-		p, got, want, other, why)
+	b := Rules.Broken(rule, "the tracker replied to peer %d with the peers %v, not %v: peer %d %v",
+		p, about.Value(p, "peers received", got), about.Value(p, "expected", want),
+		about.Item(s.Options.Tracker, trackedState, other), why)
+	return s.Past.CiteLast(b, "Tracker.Announce", s.Options.Tracker)
 }
 
 // unannounced explains that peer of has not announced a chunk to the scripted peer p.
@@ -110,7 +113,7 @@ func (s *Swarm) unannounced(p, of labrpc.NodeID, chunk int) *trace.RuleError {
 	}
 	return Rules.Broken(HaveIsTold,
 		"peer %d has chunk %d, but has not announced it to its neighbour, peer %d; it %s, and Tell is %s",
-		of, chunk, p, why, peertest.Seconds(s.Options.Tell))
+		of, about.Value(of, "unannounced chunk", chunk), p, why, peertest.Seconds(s.Options.Tell))
 }
 
 // stillChoked explains why the receiver of the Choke first must get the slot of the peer satisfied, which is no
@@ -141,7 +144,8 @@ func (s *Swarm) failOptimistic(p labrpc.NodeID, players []labrpc.NodeID, single 
 	if several := s.Now() - single; several > 2*time.Second {
 		s.Fail(Rules.Broken(TitForTat,
 			"peer %d has kept several neighbours unchoked for %s (currently peers %v), although none of them is uploading",
-			p, peertest.Seconds(several), s.unchoked(p, players)).
+			p, peertest.Seconds(several),
+			about.Nodes(about.Value(p, "kept unchoked", s.unchoked(p, players)), s.unchoked(p, players)...)).
 			Because("A neighbour that hasn't sent any chunks doesn't get a normal slot, even if one is free. It can " +
 				"get only the optimistic slot."))
 	}
@@ -158,11 +162,11 @@ func (t *PlayedPeer) notUnchoked(rule string, by labrpc.NodeID, limit time.Durat
 	others := cmp.Or(strings.Join(names, ", "), "no other neighbour")
 	b := Rules.Broken(rule,
 		"peer %d, which is interested, has waited %s for an Unchoke from peer %d, which has %d slots and has unchoked %s",
-		t.Node, peertest.Seconds(limit), by, t.s.Options.Slots+1, others)
+		about.With(t.Node, about.Missing(by, unchokedState, t.Node)), peertest.Seconds(limit), by, t.s.Options.Slots+1,
+		others)
 	for _, p := range open {
 		if crash := t.s.Past.Crash(p); crash.Event != 0 && !t.s.Net().Up(p) {
-			b.Text += fmt.Sprintf("; peer %d crashed at %v", p, crash)
-			b.Cite(crash.Event)
+			b.Add("; peer %d crashed at %v", about.Item(by, unchokedState, p), crash)
 		}
 	}
 	return b
@@ -176,6 +180,7 @@ func (s *Swarm) incomplete(rule string, limit time.Duration, peers, lacks []labr
 	}
 	b := Rules.Broken(rule, "after a wait of %s, %s; %s could have the whole file by now",
 		peertest.Seconds(limit), s.lacking(lacks), peersNamed(peers))
+	b.Mark(about.Value(lacks[0], missingState, s.Missing(lacks[0])), about.Nodes("", lacks...))
 	s.obstacle(lacks[0]).Explain(b)
 	if seeds := s.crowd.Seeds; len(seeds) == 1 {
 		if why := s.checker.repeats(seeds[0]); why != "" {
@@ -193,7 +198,7 @@ func (m *Meeting) wrongPeers(rule string, p labrpc.NodeID, peers, want []labrpc.
 		why = peertest.Because("it last sent %v", peertest.Sent(last))
 	}
 	return Rules.Broken(rule, "Announce on node %d returned the peers %v, not %v; the difference is node %d: %v",
-		p, peers, want, other, why)
+		p, about.Value(p, "Announce returned", peers), about.Value(p, "expected", want), other, why)
 }
 
 // obstacle returns why a peer does not receive its missing chunks.

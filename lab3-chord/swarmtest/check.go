@@ -10,6 +10,7 @@ import (
 	"distlabs/lab3-chord/chordapi"
 	"distlabs/lab3-chord/peertest"
 	"distlabs/labrpc"
+	"distlabs/labrpc/about"
 	"distlabs/labrpc/simtest"
 	"distlabs/labrpc/trace"
 )
@@ -243,9 +244,10 @@ func (j *SwarmChecker) possession(e *trace.Event, i int, does string) *trace.Rul
 	case p.fooled[i]:
 		return Rules.BrokenAt(ChunksAreChecked, e,
 			"peer %d %s chunk %d, but it has only received a corrupted copy",
-			e.Node, does, i)
+			e.Node, does, about.Value(e.Node, "corrupted chunk", i))
 	}
-	return Rules.BrokenAt(SenderHasIt, e, "peer %d %s chunk %d, which it does not have", e.Node, does, i)
+	return Rules.BrokenAt(SenderHasIt, e, "peer %d %s chunk %d, which it does not have",
+		e.Node, does, about.Value(e.Node, "chunk that it lacks", i))
 }
 
 // request handles an event of a call of Torrent.Request.
@@ -289,7 +291,8 @@ func (j *SwarmChecker) asks(e *trace.Event) *trace.RuleError {
 	if first != nil {
 		return Rules.BrokenAt(OneAtATime, e,
 			"peer %d requested chunk %d from peer %d, but its request for chunk %d, sent at %v, was still pending",
-			e.From, args.Chunk, e.To, first.chunk, first.Moment)
+			e.From, about.Value(e.From, "requested chunk", args.Chunk), e.To,
+			about.Value(e.From, "pending chunk", first.chunk), first.Moment)
 	}
 	if b := j.asksAgain(e, args.Chunk); b != nil {
 		return b
@@ -344,7 +347,8 @@ func (j *SwarmChecker) asksAgain(e *trace.Event, chunk int) *trace.RuleError {
 	return Rules.BrokenAt(RarestFirst, e,
 		"peer %d requested chunk %d from peer %d, but it had already requested that chunk from peer %d at %v and was "+
 			"still waiting for it; it could have asked for another missing chunk, such as chunk %d",
-		e.From, chunk, e.To, first.to, first.Moment, others[0])
+		e.From, about.Value(e.From, "requested chunk", chunk), e.To, first.to, first.Moment,
+		about.Value(e.From, "could request", others[0]))
 }
 
 // answers records and checks the reply to request r.
@@ -393,7 +397,8 @@ func (j *SwarmChecker) sendsChunk(e *trace.Event, r *upload, data []byte) *trace
 	if took < j.o.Uplink-j.o.Uplink/1000 && !j.tolerate.has(FastUplink) {
 		return Rules.BrokenAt(UplinkIsALine, e,
 			"peer %d sent chunk %d to peer %d after %s; its uplink takes %s per chunk",
-			e.Node, r.chunk, r.from, peertest.Seconds(took), peertest.Seconds(j.o.Uplink))
+			e.Node, r.chunk, r.from, about.Value(e.Node, "chunk took", peertest.Seconds(took)),
+			about.Value(e.Node, "uplink takes", peertest.Seconds(j.o.Uplink)))
 	}
 	return nil
 }
@@ -468,7 +473,8 @@ func (j *SwarmChecker) slots(e *trace.Event) *trace.RuleError {
 	return Rules.BrokenAt(UnchokeSlots, e,
 		"peer %d unchoked peer %d at %v, which was one too many, and hasn't choked anyone since; it has %d slots, "+
 			"and these peers are unchoked: %v",
-		e.Node, p.over.To, peertest.MomentOf(p.over), j.o.Slots+1, slices.Sorted(maps.Keys(p.open)))
+		e.Node, p.over.To, peertest.MomentOf(p.over), about.Value(e.Node, "slots", j.o.Slots+1),
+		about.Value(e.Node, unchokedState, slices.Sorted(maps.Keys(p.open))))
 }
 
 // underway returns the oldest request from one peer to another that is in flight, or nil.

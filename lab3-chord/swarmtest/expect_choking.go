@@ -7,6 +7,7 @@ import (
 
 	"distlabs/lab3-chord/peertest"
 	"distlabs/labrpc"
+	"distlabs/labrpc/about"
 	"distlabs/labrpc/trace"
 )
 
@@ -23,7 +24,8 @@ func (s *Swarm) ExpectUnchoked(rule string, p labrpc.NodeID, d time.Duration, pl
 		if open := s.Play(other).unchokedFor(p) - before[other]; open < d-s.Options.Choke-grace {
 			s.Failf(rule, "peer %d had peer %d unchoked for only %s out of %s, although that peer is one of its %d "+
 				"fastest interested neighbours",
-				p, other, peertest.Seconds(open), peertest.Seconds(d), s.Options.Slots)
+				p, other, about.Value(other, "unchoked for", peertest.Seconds(open)), peertest.Seconds(d),
+				s.Options.Slots)
 		}
 	}
 }
@@ -95,7 +97,8 @@ func (s *Swarm) ExpectSlotsInUse(rule string, p labrpc.NodeID, d time.Duration, 
 	if free := want - (total() - before); free > s.Options.Choke*3/4 {
 		s.Failf(rule, "peer %d left a slot free for %s out of %s, although %d neighbours are interested and it has "+
 			"%d slots; a neighbour cannot have two slots",
-			p, peertest.Seconds(free), peertest.Seconds(d), len(players), s.Options.Slots+1)
+			p, about.Value(p, "slot free for", peertest.Seconds(free)), peertest.Seconds(d), len(players),
+			s.Options.Slots+1)
 	}
 }
 
@@ -128,7 +131,8 @@ func (s *Swarm) ExpectLuck(p labrpc.NodeID, rotations int, players ...labrpc.Nod
 			if held := s.Now() - since; last != 0 && held < s.Options.Optimistic-time.Second {
 				fail("peer %d gave the optimistic slot to peer %d and, after only %s, to peer %d; "+
 					"each neighbour must keep it for %s",
-					p, last, peertest.Seconds(held), now[0], peertest.Seconds(s.Options.Optimistic))
+					p, last, about.Value(last, "kept the slot for", peertest.Seconds(held)),
+					about.Item(p, unchokedState, now[0]), peertest.Seconds(s.Options.Optimistic))
 			}
 			last = now[0]
 			since = s.Now()
@@ -137,7 +141,9 @@ func (s *Swarm) ExpectLuck(p labrpc.NodeID, rotations int, players ...labrpc.Nod
 		case s.Now() > since+most:
 			fail("peer %d has had peer %d unchoked for %s, although that peer uploads nothing; the optimistic slot "+
 				"must rotate every %s",
-				p, last, peertest.Seconds(s.Now()-since), peertest.Seconds(s.Options.Optimistic))
+				p, about.Item(p, unchokedState, last),
+				about.Value(last, "unchoked for", peertest.Seconds(s.Now()-since)),
+				peertest.Seconds(s.Options.Optimistic))
 		}
 	}
 	if len(lucky) < min(3, len(players)) {
@@ -161,7 +167,8 @@ func (s *Swarm) ExpectTurns(seed labrpc.NodeID, rounds int, players ...labrpc.No
 		}
 		if len(now) != s.Options.Slots+1 {
 			s.Failf(SeedsTakeTurns, "peer %d, a seed, has unchoked peers %v; %d are interested, and it has %d slots",
-				seed, now, len(players), s.Options.Slots+1)
+				seed, about.Value(seed, "has unchoked", now), len(players),
+				about.Value(seed, "slots", s.Options.Slots+1))
 		}
 		for _, p := range players {
 			waited[p]++
@@ -172,7 +179,7 @@ func (s *Swarm) ExpectTurns(seed labrpc.NodeID, rounds int, players ...labrpc.No
 			if waited[p] > most {
 				s.Failf(SeedsTakeTurns, "peer %d, a seed, has had peer %d choked for %d rounds while giving others a "+
 					"second turn; the slots must go to the peers that have waited longest",
-					seed, p, waited[p])
+					seed, about.Missing(seed, unchokedState, p), about.Value(p, "rounds choked", waited[p]))
 			}
 		}
 		s.Sleep(s.Options.Choke)
@@ -205,6 +212,6 @@ func (s *Swarm) ExpectShare(least, most float64, riders ...labrpc.NodeID) {
 	if share := rider / other; share < least || share > most {
 		s.Failf(FreeRiderShare, "peers %v, which upload nothing, received %.1f chunks each, while the others "+
 			"received %.1f; that is %.0f%%, but it should be %.0f to %.0f%%",
-			riders, rider, other, 100*share, 100*least, 100*most)
+			about.Nodes(riders, riders...), rider, other, 100*share, 100*least, 100*most)
 	}
 }

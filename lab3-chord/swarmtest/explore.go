@@ -8,6 +8,7 @@ import (
 	"distlabs/lab3-chord/chordapi"
 	"distlabs/lab3-chord/peertest"
 	"distlabs/labrpc"
+	"distlabs/labrpc/about"
 	"distlabs/labrpc/explore"
 	"distlabs/labrpc/trace"
 )
@@ -83,7 +84,7 @@ func (m *Meeting) explore(s *explore.Scheduler) {
 				if !slices.Contains(peers, other) {
 					m.Failf(PeersAreFound,
 						"Announce on node %d returned the peers %v, leaving out node %d, which had already announced itself",
-						p, peers, other)
+						p, about.Value(p, "Announce returned", peers), other)
 				}
 			}
 			mu.Lock()

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"distlabs/lab4-raft/paxosapi"
+	"distlabs/labrpc/about"
 	"distlabs/labrpc/trace"
 )
 
@@ -11,7 +12,8 @@ import (
 
 func promiseBroken(e *trace.Event, r reply) *trace.RuleError {
 	b := Rules.BrokenAt(PromiseKept, e, "acceptor %d %s number %d, but it had already promised or accepted number %d",
-		e.Node, r.verb(), r.number, r.before.promised)
+		e.Node, r.verb(), about.Value(e.Node, "number now", r.number),
+		about.Value(e.Node, "number earlier", r.before.promised))
 	b.Cite(r.before.event)
 	return b
 }
@@ -19,37 +21,41 @@ func promiseBroken(e *trace.Event, r reply) *trace.RuleError {
 func numberNotOnDisk(e *trace.Event, r reply, onDisk paxosapi.Number) *trace.RuleError {
 	return Rules.BrokenAt(PromiseOnDisk, e,
 		"acceptor %d replied that it has %s number %d, but the largest number on its disk is %d",
-		e.Node, r.verb(), r.number, onDisk)
+		e.Node, r.verb(), about.Value(e.Node, "replied for", r.number), about.Value(e.Node, "largest on disk", onDisk))
 }
 
 func proposalNotOnDisk(e *trace.Event, r reply, d paxosapi.Saved) *trace.RuleError {
 	return Rules.BrokenAt(PromiseOnDisk, e,
 		"acceptor %d replied that it has accepted %q with number %d, but the last accepted proposal on its disk is %s",
-		e.Node, r.call.value, r.number, acceptedText(d.AcceptedNumber, d.AcceptedValue))
+		e.Node, r.call.value, r.number,
+		about.Value(e.Node, "accepted", acceptedText(d.AcceptedNumber, d.AcceptedValue)))
 }
 
 func promiseOmitsProposal(e *trace.Event, r reply) *trace.RuleError {
 	return Rules.BrokenAt(PromiseTells, e,
 		"acceptor %d promised number %d and reported %s as its last accepted proposal, but it had accepted number %d",
-		e.Node, r.number, acceptedText(r.accepted, r.value), r.before.accepted)
+		e.Node, r.number, about.Value(e.Node, "reported", acceptedText(r.accepted, r.value)),
+		about.Value(e.Node, "had accepted", r.before.accepted))
 }
 
 func promiseInventsProposal(e *trace.Event, r reply) *trace.RuleError {
 	return Rules.BrokenAt(PromiseTells, e,
 		"acceptor %d promised number %d and reported %s as its last accepted proposal, but this was never proposed",
-		e.Node, r.number, acceptedText(r.accepted, r.value))
+		e.Node, r.number, about.Value(e.Node, "reported", acceptedText(r.accepted, r.value)))
 }
 
 func refusedWithoutReason(e *trace.Event, r reply) *trace.RuleError {
 	return Rules.BrokenAt(RefusedForAHigher, e,
-		"acceptor %d refused %s with number %d, but it has not received a larger number", e.Node, r.noun(), r.number)
+		"acceptor %d refused %s with number %d, but it has not received a larger number",
+		e.Node, r.noun(), about.Value(e.Node, "refused number", r.number))
 }
 
 func refusedWithWrongNumber(e *trace.Event, r reply) *trace.RuleError {
 	return Rules.BrokenAt(RefusalTells, e,
 		"acceptor %d refused %s with number %d and reported %d as its largest number, "+
 			"but it has promised or accepted number %d",
-		e.Node, r.noun(), r.number, r.highest, r.before.promised)
+		e.Node, r.noun(), r.number, about.Value(e.Node, "reported", r.highest),
+		about.Value(e.Node, "expected", r.before.promised))
 }
 
 // verb returns what an acceptor has done if it has agreed to the request.

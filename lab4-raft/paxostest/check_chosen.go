@@ -2,6 +2,7 @@ package paxostest
 
 import (
 	"distlabs/lab4-raft/paxosapi"
+	"distlabs/labrpc/about"
 	"distlabs/labrpc/trace"
 )
 
@@ -53,11 +54,13 @@ func (j *checker) checkResult(e *trace.Event) *trace.RuleError {
 	switch {
 	case j.first == nil:
 		return Rules.BrokenAt(ReturnedIsChosen, e,
-			"Propose on proposer %d returned %q, but no proposal has been accepted by a majority", e.Node, e.Value)
+			"Propose on proposer %d returned %q, but no proposal has been accepted by a majority",
+			e.Node, about.Value(e.Node, "result", e.Value))
 	case j.first.value != e.Value:
 		return Rules.BrokenAt(ReturnedIsChosen, e,
 			"Propose on proposer %d returned %q, but %q was chosen with number %d",
-			e.Node, e.Value, j.first.value, j.first.number)
+			e.Node, about.Value(e.Node, "result", e.Value), about.Value(e.Node, "chosen", j.first.value),
+			j.first.number)
 	}
 	return nil
 }

@@ -6,6 +6,7 @@ import (
 
 	"distlabs/lab4-raft/paxosapi"
 	"distlabs/labrpc"
+	"distlabs/labrpc/about"
 )
 
 // Outbid prevents a proposer from succeeding until it has made the given number of
@@ -118,6 +119,7 @@ func (s *Synod) ExpectTold(acceptor labrpc.NodeID, reply paxosapi.PrepareReply, 
 	s.ExpectPromised(acceptor, reply)
 	if reply.AcceptedNumber != n || reply.AcceptedValue != value {
 		s.Failf(PromiseTells, "acceptor %d reported %s as its last accepted proposal; it should report %s",
-			acceptor, acceptedText(reply.AcceptedNumber, reply.AcceptedValue), acceptedText(n, value))
+			acceptor, about.Value(acceptor, "reported", acceptedText(reply.AcceptedNumber, reply.AcceptedValue)),
+			about.Value(acceptor, "expected", acceptedText(n, value)))
 	}
 }

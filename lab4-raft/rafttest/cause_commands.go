@@ -6,6 +6,7 @@ import (
 
 	"distlabs/lab4-raft/raftapi"
 	"distlabs/labrpc"
+	"distlabs/labrpc/about"
 	"distlabs/labrpc/trace"
 )
 
@@ -15,7 +16,7 @@ func skippedCommand(p labrpc.NodeID, command any) *trace.RuleError {
 	return Rules.Broken(StateMachineSafety,
 		"the server that accepted command %s has executed it, but server %d has not, "+
 			"although it has executed later commands",
-		bareText(command), p).
+		logged(p, command), p).
 		Because("A server must apply every committed command without skipping any.")
 }
 
@@ -33,7 +34,7 @@ func twoClaims(first, second leadClaim, term raftapi.Term) (b *trace.RuleError) 
 			first.server, term, second.server)
 	case first.method == second.method:
 		b = Rules.Broken(ElectionSafety, "servers %d and %d both report in %s that they are the leader of term %d",
-			first.server, second.server, first.method, term)
+			about.Node(first.server), about.Node(second.server), first.method, term)
 	default:
 		b = Rules.Broken(ElectionSafety,
 			"%s on server %d and %s on server %d both report that their server is the leader of term %d",
@@ -65,7 +66,8 @@ func activeAfterKill(e *trace.Event) *trace.RuleError {
 			e.Node, e.Method, e.To)
 	} else {
 		b = Rules.BrokenAt(KilledIsSilent, e,
-			"server %d sent its service the command at index %d, although it was killed", e.Node, e.N)
+			"server %d sent its service the command at index %d, although it was killed",
+			e.Node, about.Entry(e.Node, e.N))
 	}
 	return b.Because("Every goroutine must check whether the server was killed, and Kill must wake any that are blocked.")
 }

@@ -7,6 +7,7 @@ import (
 
 	"distlabs/lab4-raft/raftapi"
 	"distlabs/labrpc"
+	"distlabs/labrpc/about"
 	"distlabs/labrpc/trace"
 )
 
@@ -15,14 +16,15 @@ import (
 
 func committedUnsavedAlone(e *trace.Event, m *serverView, index raftapi.Index, did string) *trace.RuleError {
 	return Rules.BrokenAt(PersistBeforePromise, e,
-		"server %d, the only server in its configuration, %s index %d before saving that entry", m.id, did, index).
+		"server %d, the only server in its configuration, %s index %d before saving that entry",
+		m.id, did, about.Entry(m.id, index)).
 		Because("The leader must have an entry on its own disk before counting itself towards the majority.")
 }
 
 func committedBeyondLeader(e *trace.Event, m *serverView, index, limit raftapi.Index, did string) *trace.RuleError {
 	b := Rules.BrokenAt(CommitWithinReach, e,
 		"server %d %s index %d, but its leaders have only confirmed the entries up to index %d",
-		m.id, did, index, limit)
+		m.id, did, about.Entry(m.id, index), about.Value(m.id, "confirmed up to", limit))
 	return m.withRequest(b, anyRequest)
 }
 
@@ -34,7 +36,7 @@ func committedBeforeOwnDisk(e *trace.Event, m *serverView, index, unsaved raftap
 	}
 	b := Rules.BrokenAt(PersistBeforePromise, e,
 		"server %d, the leader of term %d, %s index %d before %s was on its own disk",
-		m.id, m.leads.term, did, index, entry).
+		m.id, m.leads.term, did, about.With(index, about.Entry(m.id, index), about.Entry(m.id, unsaved)), entry).
 		Because("The leader must have an entry on its own disk before counting itself towards the majority.")
 	b.Show(nil,
 		"Save does not wait for the disk, but messages sent afterwards do: "+
@@ -53,7 +55,7 @@ func (s *view) committedWithoutMajority(
 		own = endless
 	}
 	b := Rules.BrokenAt(CommitRule, e, "server %d, the leader of term %d, %s index %d, but %s",
-		m.id, term, did, index, m.leads.storedBy(config, own, index)).
+		m.id, term, did, about.Entry(m.id, index), m.leads.storedBy(config, own, index)).
 		Because("Count a follower only for entries that it accepted in a request from this term. Exactly half is not a majority.")
 	needed := index // a follower counts if it has confirmed this index
 	if m.leads.reached(config, own) >= index {
@@ -65,7 +67,7 @@ func (s *view) committedWithoutMajority(
 		b = Rules.BrokenAt(CommitRule, e,
 			"server %d, the leader of term %d, %s index %d, whose entry is from %s, but no entry from term %d is on "+
 				"a majority yet",
-			m.id, term, did, index, old, term).
+			m.id, term, did, about.Entry(m.id, index), old, term).
 			Because("An entry from an earlier term can be overwritten even after a majority has stored it.")
 		b.Show(nil, "a majority has stored index %d, but that is only enough to commit an entry from the leader's own term", index)
 	}
@@ -118,7 +120,8 @@ func (l *leadership) showUncounted(b *trace.RuleError, c *raftapi.Config, index,
 func commitDecreased(e *trace.Event, m *serverView, r *request, before sentCommit) *trace.RuleError {
 	b := Rules.BrokenAt(CommitNeverDecreases, e,
 		"server %d sent LeaderCommit %d to server %d, but it had already sent %d at %s",
-		m.id, r.commit, r.to, before.index, trace.Seconds(before.at))
+		m.id, about.Value(m.id, "LeaderCommit now", r.commit), r.to,
+		about.Value(m.id, "LeaderCommit earlier", before.index), trace.Seconds(before.at))
 	return with(b, m.id, before.event)
 }
 
@@ -126,7 +129,8 @@ func leaderLacksEntry(e *trace.Event, m *serverView, term raftapi.Term, c commit
 	b := Rules.BrokenAt(LeaderCompleteness, e,
 		"server %d became the leader of term %d without the entry with index %d and term %d, "+
 			"which server %d knew to be committed in term %d",
-		m.id, term, c.place.index, c.place.term, c.node, c.term)
+		m.id, term, about.With(c.place.index, about.Entry(m.id, c.place.index), about.Entry(c.node, c.place.index)),
+		c.place.term, c.node, c.term)
 	return with(b, c.node, c.event)
 }
 

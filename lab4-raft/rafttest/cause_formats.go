@@ -3,6 +3,7 @@ package rafttest
 import (
 	"errors"
 
+	"distlabs/labrpc/about"
 	"distlabs/labrpc/trace"
 )
 
@@ -12,7 +13,7 @@ func unreadableSave(e *trace.Event, err error) *trace.RuleError {
 	var g gap
 	if errors.As(err, &g) && g.index > 0 {
 		return Rules.BrokenAt(LogMatching, e, "server %d saved a log in which the entry after index %d has index %d",
-			e.Node, g.after, g.index).
+			e.Node, about.Value(e.Node, "index", g.after), about.Value(e.Node, "next index", g.index)).
 			Because("Log entries must have consecutive indexes.")
 	}
 	return Rules.BrokenAt(SavedIsReadable, e, "the state that server %d saved cannot be decoded: %v", e.Node, err)

@@ -6,6 +6,7 @@ import (
 
 	"distlabs/lab4-raft/raftapi"
 	"distlabs/labrpc"
+	"distlabs/labrpc/about"
 )
 
 // Tests read a server's log from its replies to heartbeats. A refusal means that either the log or the refusal is
@@ -73,5 +74,5 @@ func (c *Cluster) failFittingHeartbeat(
 	w.Why = "A matching request succeeds even if it contains nothing new, or ends before the server's log does."
 	c.fail(w, AcceptsWhatFits,
 		"server %d didn't accept a heartbeat with PrevLogIndex %d and PrevLogTerm %d, although it has that entry: %s",
-		server, index, term, evidence)
+		server, about.Entry(server, index), term, evidence)
 }

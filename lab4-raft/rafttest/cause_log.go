@@ -5,6 +5,7 @@ import (
 
 	"distlabs/lab4-raft/raftapi"
 	"distlabs/labrpc"
+	"distlabs/labrpc/about"
 	"distlabs/labrpc/trace"
 )
 
@@ -13,7 +14,8 @@ import (
 func entriesDiffer(e *trace.Event, n entry, old *placed, verb string) *trace.RuleError {
 	b := Rules.BrokenAt(LogMatching, e,
 		"the entry with index %d and term %d was %v when server %d %s it, but earlier it was %v on server %d",
-		n.index, n.term, n, e.Node, verb, old.entry, old.node)
+		about.With(n.index, about.Entry(e.Node, n.index), about.Entry(old.node, n.index)), n.term,
+		about.Value(e.Node, "entry now", n), e.Node, verb, about.Value(old.node, "entry earlier", old.entry), old.node)
 	return with(b, old.node, old.event)
 }
 
@@ -21,7 +23,9 @@ func predecessorsDiffer(e *trace.Event, n entry, before raftapi.Term, old *place
 	b := Rules.BrokenAt(LogMatching, e,
 		"the entry with index %d and term %d followed an entry from term %d when server %d %s it, but earlier it "+
 			"followed an entry from term %d on server %d",
-		n.index, n.term, before, e.Node, verb, old.before, old.node)
+		about.With(n.index, about.Entry(e.Node, n.index), about.Entry(old.node, n.index)), n.term,
+		about.Value(e.Node, "previous term now", before), e.Node, verb,
+		about.Value(old.node, "previous term earlier", old.before), old.node)
 	return with(b, old.node, old.event)
 }
 
@@ -31,7 +35,7 @@ func keptEntryAfterConflict(
 	b := Rules.BrokenAt(ConflictRemoved, e,
 		"server %d saved an entry with index %d and term %d in place of one with term %d, "+
 			"but kept the old entry with index %d and term %d after it",
-		m.id, n.index-1, before, previous, n.index, n.term)
+		m.id, about.Entry(m.id, n.index-1), before, previous, about.Entry(m.id, n.index), n.term)
 	return with(b, m.id, was.event)
 }
 
@@ -47,22 +51,22 @@ func removedWithoutConflict(e *trace.Event, m *serverView, d, was *image, old en
 		b = Rules.BrokenAt(PersistBeforePromise, e,
 			"server %d forgot its log when it restarted: the entry with index %d and term %d was on its disk, but "+
 				"the next log it saved has none of the old entries",
-			m.id, old.index, old.term).
+			m.id, about.Entry(m.id, old.index), old.term).
 			Because("When a server restarts, it must read its term, vote and log from disk.")
 	case candidate && !follows:
 		b = Rules.BrokenAt(LeaderAppendOnly, e,
 			"server %d, a candidate or the leader of term %d, removed the entry with index %d and term %d from its log",
-			m.id, d.term, old.index, old.term)
+			m.id, d.term, about.Entry(m.id, old.index), old.term)
 	case d.base != was.base:
 		b = Rules.BrokenAt(SnapshotKeepsWhatFollows, e,
 			"server %d removed the entry with index %d and term %d when it saved a snapshot up to index %d, "+
 				"but no recent message conflicts with this entry",
-			m.id, old.index, old.term, d.base)
+			m.id, about.Entry(m.id, old.index), old.term, about.Entry(m.id, d.base))
 	default:
 		b = Rules.BrokenAt(AppendKeepsWhatFits, e,
 			"server %d removed the entry with index %d and term %d from its log, "+
 				"but no recent message conflicts with this entry",
-			m.id, old.index, old.term)
+			m.id, about.Entry(m.id, old.index), old.term)
 		m.withRequest(b, anyRequest)
 	}
 	return with(b, m.id, was.event)

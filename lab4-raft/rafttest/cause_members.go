@@ -6,6 +6,7 @@ import (
 
 	"distlabs/lab4-raft/raftapi"
 	"distlabs/labrpc"
+	"distlabs/labrpc/about"
 )
 
 // The functions in this file describe failures of changes of the configuration.
@@ -27,7 +28,8 @@ func (c *Cluster) failChange(
 		w.Why = "ChangeServers returns UnderWay when it starts a change and while that change is in progress. It " +
 			"returns Done only after the new configuration is committed."
 	}
-	c.fail(w, rule, "server %d's ChangeServers for %v returned %q; it should return %q", server, servers, got, want)
+	c.fail(w, rule, "server %d's ChangeServers for %v returned %q; it should return %q",
+		server, servers, about.Value(server, "returned", got), about.Value(server, "expected", want))
 }
 
 // withoutLeader describes why TryChange has returned raftapi.NotLeader.

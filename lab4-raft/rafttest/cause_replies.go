@@ -8,6 +8,7 @@ import (
 
 	"distlabs/lab4-raft/raftapi"
 	"distlabs/labrpc"
+	"distlabs/labrpc/about"
 	"distlabs/labrpc/trace"
 )
 
@@ -16,7 +17,7 @@ import (
 // failResult fails the test because got is not want.
 func (c *Cluster) failResult(rule string, got, want any) {
 	if asked, ok := got.(raftapi.RequestVoteArgs); ok {
-		c.Failf(rule, "server %d requested votes with %s; expected %s",
+		c.fail(c.lastOfKind(asked.CandidateId, voteRequest), rule, "server %d requested votes with %s; expected %s",
 			asked.CandidateId, fields(got), fields(want))
 	}
 	last, calls := c.lastAsked()
@@ -75,7 +76,7 @@ func (c *Cluster) failReply(rule string, last *call, got, want string) {
 		got = "nothing"
 	}
 	c.fail(last.evidence(), rule, "server %d replied %s to server %d, which had sent it %v; it should reply %s",
-		last.to, got, last.from, last.request, want)
+		last.to, about.Value(last.to, "replied", got), last.from, last.request, want)
 }
 
 // expectKnownTerm fails the test if a server has replied with a later term than it can know from others. Only a
@@ -83,8 +84,10 @@ func (c *Cluster) failReply(rule string, last *call, got, want string) {
 func (c *Cluster) expectKnownTerm(server int, replied, known raftapi.Term, calls []*call) {
 	ownRequest := func(m *call) bool { return m.kind == voteRequest && m.from == server && m.term == replied }
 	if replied > known && !slices.ContainsFunc(calls, ownRequest) {
-		c.Failf(NewerTermTakenUp, "server %d replied with term %d, but it hasn't requested votes for that term, and "+
-			"no other server is in a term above %d", server, replied, known)
+		c.failAsked(NewerTermTakenUp,
+			"server %d replied with term %d, but it hasn't requested votes for that term, and "+
+				"no other server is in a term above %d",
+			server, about.Value(server, "replied with term", replied), known)
 	}
 	c.expectNoElection(labrpc.NodeID(server), replied, known)
 }
@@ -95,7 +98,7 @@ func (c *Cluster) expectNoElection(server labrpc.NodeID, now, known raftapi.Term
 	if now > known {
 		c.Failf(ElectionTimeouts,
 			"server %d started an election for term %d before its election timeout expired; no other server is in a term above %d",
-			server, now, known)
+			server, about.Value(server, "election for term", now), known)
 	}
 }
 
@@ -103,7 +106,7 @@ func (c *Cluster) expectNoElection(server labrpc.NodeID, now, known raftapi.Term
 func (c *Cluster) expectVoter(asked *call, calls []*call) {
 	ownRequest := func(m *call) bool { return m.kind == voteRequest && m.from == asked.to && m.term == asked.term }
 	if slices.ContainsFunc(calls, ownRequest) {
-		c.Failf(ElectionTimeouts,
+		c.fail(c.lastOfKind(labrpc.NodeID(asked.to), voteRequest), ElectionTimeouts,
 			"server %d started an election for term %d before its election timeout expired, and voted for itself",
 			asked.to, asked.term)
 	}
@@ -173,7 +176,7 @@ func (c *Cluster) failEntry(
 	}
 	c.fail(asked.evidence(), rule,
 		"server %d %s a heartbeat with PrevLogIndex %d and PrevLogTerm %d, although its log %s contain that entry",
-		server, did, index, term, should)
+		server, did, about.Entry(server, index), term, should)
 }
 
 // resent describes a request with entries or a snapshot that a scripted server has already acknowledged.
@@ -184,7 +187,7 @@ func resent(e *trace.Event, r *request, acknowledged raftapi.Index, situation st
 	}
 	b := Rules.BrokenAt(MatchGoesForward, e,
 		"server %d had acknowledged all entries up to index %d, but server %d, the leader of term %d, sent it %s",
-		r.to, acknowledged, r.from, r.term, what)
+		r.to, about.Entry(r.to, acknowledged), r.from, r.term, what)
 	b.Show(nil, "%s", situation)
 	return b
 }

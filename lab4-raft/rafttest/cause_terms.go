@@ -3,6 +3,7 @@ package rafttest
 import (
 	"fmt"
 
+	"distlabs/labrpc/about"
 	"distlabs/labrpc/trace"
 )
 
@@ -10,7 +11,8 @@ import (
 
 func acceptedStaleTerm(e *trace.Event, m *serverView, r *request, came arrival) *trace.RuleError {
 	b := Rules.BrokenAt(StaleTermRefused, e, "server %d, in term %d, accepted the %v that server %d sent in term %d",
-		m.id, came.term, r.kind, r.from, r.term)
+		m.id, about.Value(m.id, "term on arrival", came.term), r.kind, r.from,
+		about.Value(r.from, "term of the request", r.term))
 	return with(b, r.from, came.event)
 }
 
@@ -21,14 +23,16 @@ func repliedWithOlderTerm(e *trace.Event, m *serverView, a *reply, came arrival)
 		what = termNotSet
 	}
 	b := Rules.BrokenAt(TermsNeverDecrease, e, "server %d was in term %d when it received the %v from server %d, but %s",
-		m.id, came.term, r.kind, r.from, what).
+		m.id, about.Value(m.id, "term on arrival", came.term), r.kind, r.from,
+		about.With(what, about.Value(m.id, "replied with term", a.term))).
 		Because("Every reply carries the server's current term, so that the sender of a stale request finds out about it.")
 	return with(b, r.from, came.event)
 }
 
 func sentTermBeforeStart(e *trace.Event, m *serverView, r *request) *trace.RuleError {
 	return Rules.BrokenAt(TermsNeverDecrease, e,
-		"server %d sent %v with term %d, but its disk had term %d when it started", m.id, r.kind, r.term, m.start)
+		"server %d sent %v with term %d, but its disk had term %d when it started",
+		m.id, r.kind, about.Value(m.id, "term sent", r.term), about.Value(m.id, "term at its start", m.start))
 }
 
 func sentInOtherName(e *trace.Event, m *serverView, r *request) *trace.RuleError {
@@ -39,7 +43,8 @@ func sentInOtherName(e *trace.Event, m *serverView, r *request) *trace.RuleError
 
 func ledWithoutElection(e *trace.Event, m *serverView, r *request) *trace.RuleError {
 	return Rules.BrokenAt(FollowersArePassive, e,
-		"server %d sent %v with term %d, but it had sent no RequestVote in this term", m.id, r.kind, r.term).
+		"server %d sent %v with term %d, but it had sent no RequestVote in this term",
+		m.id, r.kind, about.Value(m.id, "term sent", r.term)).
 		Because("Once a server adopts a larger term, it is a follower and must not send requests. Check the role and " +
 			"read the term for a request in the same critical section.")
 }
@@ -47,6 +52,7 @@ func ledWithoutElection(e *trace.Event, m *serverView, r *request) *trace.RuleEr
 func ledAfterLargerTerm(e *trace.Event, m *serverView, r *request, h *learnedTerm) *trace.RuleError {
 	b := Rules.BrokenAt(StepsDown, e,
 		"server %d still sent %v with term %d, although it had received a message with term %d at %s",
-		m.id, r.kind, r.term, h.term, trace.Seconds(h.at))
+		m.id, r.kind, about.Value(m.id, "term sent", r.term), about.Value(m.id, "term received", h.term),
+		trace.Seconds(h.at))
 	return with(b, m.id, h.event)
 }

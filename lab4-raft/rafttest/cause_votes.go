@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"distlabs/lab4-raft/raftapi"
+	"distlabs/labrpc/about"
 	"distlabs/labrpc/trace"
 )
 
@@ -21,7 +22,9 @@ func votedTwice(e *trace.Event, m *serverView, term raftapi.Term, g, old givenVo
 		again = " before it crashed"
 	}
 	b := Rules.BrokenAt(OneVotePerTerm, e, "server %d %s in term %d, but it had voted for server %d at %s%s",
-		m.id, what, term, old.candidate, trace.Seconds(old.at), again)
+		m.id, what, term,
+		about.With(old.candidate, about.Value(m.id, "earlier vote", fmt.Sprint("server ", old.candidate))),
+		trace.Seconds(old.at), again)
 	with(b, m.id, old.event)
 	with(b, int(old.candidate), 0)
 	return with(b, int(g.candidate), 0)
@@ -32,7 +35,8 @@ func votedForOlderLog(e *trace.Event, m *serverView, r *request, came int64) *tr
 	b := Rules.BrokenAt(VoteUpToDate, e,
 		"server %d, whose last saved entry has index %d and term %d, voted in term %d for server %d, "+
 			"whose RequestVote reported index %d and term %d (LastLogIndex and LastLogTerm)",
-		m.id, last.index, last.term, r.term, r.from, r.index, r.indexOf)
+		m.id, about.Entry(m.id, last.index), last.term, r.term, r.from, about.Value(r.from, "LastLogIndex", r.index),
+		about.Value(r.from, "LastLogTerm", r.indexOf))
 	return with(b, r.from, came)
 }
 
@@ -40,7 +44,8 @@ func claimedNewerLog(e *trace.Event, m *serverView, r *request) *trace.RuleError
 	b := Rules.BrokenAt(VoteUpToDate, e,
 		"server %d sent RequestVote in term %d with LastLogIndex %d and LastLogTerm %d, but its most up-to-date log "+
 			"ends with index %d and term %d",
-		m.id, r.term, r.index, r.indexOf, m.newest.index, m.newest.term)
+		m.id, r.term, about.Value(m.id, "LastLogIndex", r.index), about.Value(m.id, "LastLogTerm", r.indexOf),
+		about.Entry(m.id, m.newest.index), m.newest.term)
 	return with(b, m.id, m.saved.event)
 }
 
@@ -58,7 +63,7 @@ func electedWithoutMajority(
 	voters := slices.Sorted(maps.Keys(b.votes))
 	out := Rules.BrokenAt(ElectionQuorum, e,
 		"server %d became the leader of term %d with %s, which is not a majority of %s",
-		m.id, term, votesText(voters, mine), configText(config))
+		m.id, term, about.Value(m.id, "elected with", votesText(voters, mine)), configText(config))
 	if len(config.New) > 0 {
 		out.Because("A joint configuration needs a majority of Old and a majority of New. " +
 			"It applies as soon as it is in the log.")

@@ -9,6 +9,7 @@ import (
 
 	"distlabs/lab4-raft/raftapi"
 	"distlabs/labrpc"
+	"distlabs/labrpc/about"
 )
 
 // The functions in this file describe what a test has waited for in vain.
@@ -55,8 +56,12 @@ func (c *Cluster) failWait(l lack) {
 	}
 	w := c.causeOf(l)
 	w.Late = true
+	w.Mark(l.among)
 	if l.rule == Agreement {
 		w.Nodes = l.servers()
+		for _, p := range w.Nodes {
+			w.Mark(about.Entry(p, l.proposal.Index))
+		}
 	}
 	w.Detail = append(w.Detail, c.senders()...)
 	c.fail(w, l.rule, "after %d election timeouts, %s", Patience, l.what+c.unanswered())

@@ -3,6 +3,7 @@ package rafttest
 import (
 	"distlabs/lab4-raft/raftapi"
 	"distlabs/labrpc"
+	"distlabs/labrpc/about"
 	"distlabs/labrpc/trace"
 )
 
@@ -44,14 +45,16 @@ func (s *view) checkChange(e *trace.Event, m *serverView, d *image, n entry) *tr
 	case !committed:
 		return Rules.BrokenAt(OneChangeAtATime, e,
 			"server %d, the leader of term %d, appended %s at index %d before the entry at index %d, %s, was committed",
-			m.id, d.term, configText(n.config), n.index, at, configText(before))
+			m.id, d.term, configText(n.config), about.Entry(m.id, n.index), about.Entry(m.id, at), configText(before))
 	case isJoint(n.config) && isJoint(before):
 		return Rules.BrokenAt(OneChangeAtATime, e,
 			"server %d, the leader of term %d, appended %s at index %d directly after %s",
-			m.id, d.term, configText(n.config), n.index, configText(before))
+			m.id, d.term, configText(n.config), about.With(n.index, about.Entry(m.id, n.index), about.Entry(m.id, at)),
+			configText(before))
 	case !mayFollow(n.config, before):
 		return Rules.BrokenAt(QuorumOfBoth, e, "server %d, the leader of term %d, changed from %s to %s at index %d",
-			m.id, d.term, configText(before), configText(n.config), n.index)
+			m.id, d.term, about.Value(m.id, "changed from", configText(before)),
+			about.Value(m.id, "changed to", configText(n.config)), about.Entry(m.id, n.index))
 	}
 	return nil
 }

@@ -2,6 +2,7 @@ package rafttest
 
 import (
 	"distlabs/labrpc"
+	"distlabs/labrpc/about"
 	"distlabs/labrpc/trace"
 )
 
@@ -29,7 +30,8 @@ func (s *view) checkDisks(e *trace.Event) *trace.RuleError {
 		unsaved = m.unsaved(r)
 		if m.durable.term < r.term {
 			b = Rules.BrokenAt(PersistBeforePromise, e,
-				"server %d sent %v with term %d, but the term on its disk is %d", m.id, r.kind, r.term, m.durable.term)
+				"server %d sent %v with term %d, but the term on its disk is %d", m.id, r.kind,
+				about.Value(m.id, "term sent", r.term), about.Value(m.id, "term on disk", m.durable.term))
 		}
 	case s.sentReply != nil && !s.sentReply.empty():
 		r := s.sentReply.to
@@ -70,10 +72,11 @@ func (s *view) checkAnswer(e *trace.Event, m *serverView, a *reply) *trace.RuleE
 	case m.durable.term < a.term:
 		return Rules.BrokenAt(PersistBeforePromise, e,
 			"server %d replied to server %d with term %d, but the term on its disk is %d",
-			m.id, r.from, a.term, m.durable.term)
+			m.id, r.from, about.Value(m.id, "term sent", a.term), about.Value(m.id, "term on disk", m.durable.term))
 	case r.kind == voteRequest && a.yes && sameTerm && !m.voted(r.term, r.from) && !s.savedLeaderAsVote(m):
 		return Rules.BrokenAt(PersistBeforePromise, e,
-			"server %d voted in term %d for server %d before this vote was on its disk", m.id, r.term, r.from)
+			"server %d voted in term %d for server %d before this vote was on its disk",
+			m.id, r.term, about.With(r.from, about.Value(m.id, "vote on disk", m.durable.voted())))
 	case r.kind == appendRequest && a.yes && sameTerm:
 		return s.checkSuccess(e, m, r)
 	case r.kind == installRequest && a.term == r.term && sameTerm:
@@ -119,5 +122,6 @@ func (s *view) checkInstalled(e *trace.Event, m *serverView, r *request) *trace.
 		return nil
 	}
 	return Rules.BrokenAt(PersistBeforePromise, e,
-		"server %d acknowledged server %d's snapshot up to index %d before it was on disk", m.id, r.from, r.index)
+		"server %d acknowledged server %d's snapshot up to index %d before it was on disk",
+		m.id, r.from, about.Entry(m.id, r.index))
 }

@@ -5,6 +5,7 @@ import (
 
 	"distlabs/lab4-raft/raftapi"
 	"distlabs/labrpc"
+	"distlabs/labrpc/about"
 	"distlabs/labrpc/trace"
 )
 
@@ -21,7 +22,8 @@ func (s *view) checkTerms(e *trace.Event) *trace.RuleError {
 		return s.checkReplyTerm(e, m, s.sentReply)
 	case s.newImage != nil && s.newImage.term < s.oldImage.term:
 		b := Rules.BrokenAt(TermsNeverDecrease, e, "server %d saved term %d, but it had already saved term %d",
-			m.id, s.newImage.term, s.oldImage.term)
+			m.id, about.Value(m.id, "term saved now", s.newImage.term),
+			about.Value(m.id, "term saved earlier", s.oldImage.term))
 		return with(b, m.id, s.oldImage.event)
 	}
 	return nil

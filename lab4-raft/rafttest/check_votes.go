@@ -5,6 +5,7 @@ import (
 
 	"distlabs/lab4-raft/raftapi"
 	"distlabs/labrpc"
+	"distlabs/labrpc/about"
 	"distlabs/labrpc/trace"
 )
 
@@ -127,7 +128,7 @@ func (s *view) checkLeaders(e *trace.Event) *trace.RuleError {
 	now := s.newLeader
 	if other := s.leaders[now.term]; other != nil && other.server != now.server {
 		b := Rules.BrokenAt(ElectionSafety, e, "servers %d and %d are both leaders of term %d",
-			other.server, now.server, now.term)
+			about.Node(other.server), about.Node(now.server), now.term)
 		return with(b, other.server, other.event)
 	}
 	s.leaders[now.term] = now

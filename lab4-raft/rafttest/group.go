@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"distlabs/labrpc"
+	"distlabs/labrpc/about"
 )
 
 // A Group is a set of servers.
@@ -71,3 +72,6 @@ func (c *Cluster) Any(count int, g Group) Group {
 	slices.Sort(g)
 	return g
 }
+
+// Marks lets the picture of a violation mark the servers that its sentence lists.
+func (g Group) Marks() []about.Mark { return about.Nodes("", g...).Marks() }

@@ -6,6 +6,7 @@ import (
 
 	"distlabs/lab5-kvraft/kvapi"
 	"distlabs/labrpc"
+	"distlabs/labrpc/about"
 	"distlabs/labrpc/trace"
 )
 
@@ -13,8 +14,9 @@ import (
 
 func idUsedAgain(first, now request, name func(labrpc.NodeID) string) *trace.RuleError {
 	b := Rules.BrokenAt(NewIDForNew, now.sent, "a clerk on %s sent %s, but a clerk on %s had used this id for %v at %s",
-		name(labrpc.NodeID(now.sent.Node)), identified(now.command),
-		name(labrpc.NodeID(first.sent.Node)), first.command, first.sent.Time())
+		name(labrpc.NodeID(now.sent.Node)), about.Value(now.sent.Node, "sent now", identified(now.command)),
+		name(labrpc.NodeID(first.sent.Node)), about.Value(first.sent.Node, "id used earlier for", first.command),
+		first.sent.Time())
 	b.Evidence = []int64{first.sent.ID, now.sent.ID}
 	return b
 }
@@ -22,8 +24,9 @@ func idUsedAgain(first, now request, name func(labrpc.NodeID) string) *trace.Rul
 func idChanged(first, now request, name func(labrpc.NodeID) string) *trace.RuleError {
 	b := Rules.BrokenAt(SameIDAgain, now.sent, "for one call, a clerk on %s sent %s to %s at %s, and then %s to %s",
 		name(labrpc.NodeID(now.sent.Node)),
-		identified(first.command), name(labrpc.NodeID(first.sent.To)), first.sent.Time(),
-		identified(now.command), name(labrpc.NodeID(now.sent.To)))
+		about.Value(first.sent.Node, "sent first", identified(first.command)), name(labrpc.NodeID(first.sent.To)),
+		first.sent.Time(),
+		about.Value(now.sent.Node, "sent then", identified(now.command)), name(labrpc.NodeID(now.sent.To)))
 	b.Evidence = []int64{first.sent.ID, now.sent.ID}
 	return b
 }
@@ -57,6 +60,7 @@ func tooManyRequests(all []*exchange, most int, since time.Duration) *trace.Rule
 		"a clerk sent %d requests between %s and %s, although no server replied %q; expected at most %d",
 		most+1, trace.Seconds(since), all[most].Time(), kvapi.Done, most)
 	show(b, all[most-1:most+1], nil)
+	b.At = all[most].At
 	return b
 }
 
@@ -67,8 +71,8 @@ func (p *Play) commandChanged(first, r Request) *trace.RuleError {
 		rule = AppendIsOneCommand
 	}
 	b := Rules.Broken(rule, "for one call, a clerk sent %s to server %d at %s, and then %s to server %d at %s",
-		identified(first.Command), first.Server, trace.Seconds(first.At),
-		identified(r.Command), r.Server, trace.Seconds(r.At))
+		about.Value(first.Server, "first request", identified(first.Command)), first.Server, trace.Seconds(first.At),
+		about.Value(r.Server, "later request", identified(r.Command)), r.Server, trace.Seconds(r.At))
 	either := func(x *exchange) bool { return x.command == first.Command || x.command == r.Command }
 	show(b, p.journal.exchanges(either), nil)
 	return b
@@ -77,7 +81,7 @@ func (p *Play) commandChanged(first, r Request) *trace.RuleError {
 // returnedEarly describes a call that has returned, as a violation of rule. because is the reason why it cannot.
 func (c *Cluster) returnedEarly(rule string, p *Pending, because string) *trace.RuleError {
 	b := Rules.Broken(rule, "client %d's %v returned %s, although %s",
-		p.k.number, p.command, key.Output(p.command, p.result), because)
+		p.k.number, p.k.caller(p.command), about.Value(p.k.host, "returned", key.Output(p.command, p.result)), because)
 	show(b, c.journal.withCommand(p.k.host, p.command), nil)
 	return b
 }

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"distlabs/lab5-kvraft/kvapi"
+	"distlabs/labrpc/about"
 	"distlabs/labrpc/trace"
 )
 
@@ -18,9 +19,12 @@ func (c *Cluster) readsInLog(grown, writes, reads, most int64) *trace.RuleError 
 		grown, writes, reads, most)
 	if logged := c.proposed(func(p proposal) bool { return p.command.Op == kvapi.Get }); len(logged) > 0 {
 		first := logged[0]
-		b.Text = fmt.Sprintf("%s passed %v to Raft at %s (index %d), followed by %d more reads.",
-			first.server, first.command, trace.Seconds(first.at), first.index, len(logged)-1)
-		show(b, c.journal.exchanges(func(x *exchange) bool { return x.command == first.command }), nil)
+		b.Reword("%s passed %v to Raft at %s (index %d), followed by %d more reads.",
+			first.server, first.command, trace.Seconds(first.at), about.Entry(about.EveryNode, first.index),
+			len(logged)-1)
+		b.At = first.at
+		isFirst := func(x *exchange) bool { return x.command == first.command }
+		show(b, c.journal.exchanges(isFirst), nil)
 	}
 	return b
 }
@@ -60,11 +64,11 @@ func (c *Cluster) withEarlyMessage(
 	b *trace.RuleError, messages *trace.Record, heartbeat time.Duration,
 ) *trace.RuleError {
 	if e := earlyMessage(messages.Since(0), len(c.nodes), heartbeat/2); e != nil {
-		b.Text = fmt.Sprintf("at %s, just after a read arrived, server %d sent %s to server %d before the next "+
+		b.Reword("at %s, just after a read arrived, server %d sent %s to server %d before the next "+
 			"heartbeat was due. In total, %s",
 			e.Time(), e.From, e.Method, e.To, b.Text)
 		b.Nodes = []int{e.From}
-		b.Evidence = []int64{e.Cause, e.ID}
+		b.HappenedAt(e).Cite(e.Cause)
 	}
 	return b
 }

@@ -8,6 +8,7 @@ import (
 	"distlabs/lab4-raft/raftapi"
 	"distlabs/lab5-kvraft/kvapi"
 	"distlabs/labrpc"
+	"distlabs/labrpc/about"
 	"distlabs/labrpc/trace"
 )
 
@@ -25,7 +26,7 @@ func (a *Asked) isFastRead() bool {
 
 // failStale fails the run because a Get that avoided the log has the wrong result. It shows what ReadIndex returned.
 func (a *Asked) failStale(got, want kvapi.Result) {
-	b := Rules.Broken(ReadsAreRecent, "%v, which replied %s; expected %s", a, a.text(got), a.text(want))
+	b := Rules.Broken(ReadsAreRecent, "%v, which replied %s; expected %s", a, a.got(got), a.want(want))
 	done := a.s.journal.exchanges(func(x *exchange) bool { return a.is(x.command) && x.Replied != nil })
 	last, log := done[len(done)-1], a.s.logs[a.Server]
 	log.mu.Lock()
@@ -39,7 +40,7 @@ func (a *Asked) failStale(got, want kvapi.Result) {
 func (a *Asked) failLate(rule string, got, want kvapi.Result) {
 	serial := a.s.latest[a.Command.Client]
 	b := Rules.Broken(rule, "%v, which replied %s; expected either %q (the client has already sent serial %d) or the "+
-		"original result, %s", a, a.text(got), kvapi.Old, serial, a.text(want)).
+		"original result, %s", a, a.got(got), kvapi.Old, serial, a.want(want)).
 		Because("A session only stores the latest command's result. " +
 			"If the session's serial is higher than the request's, the reply is Old, " +
 			"even if the request was already waiting.")
@@ -84,7 +85,7 @@ func (a *Asked) failDone(rule string, result kvapi.Result, because string) {
 	if rule == ReadsAreRecent && a.Command.Op == kvapi.Get {
 		because = a.s.logs[a.Server].whyNoRead(a.at)
 	}
-	a.failf(rule, "%v, which replied %s, although %s", a, a.text(result), because)
+	a.failf(rule, "%v, which replied %s, although %s", a, a.got(result), because)
 }
 
 // failOtherResult fails the run because a waiting request was answered with the result of another command.
@@ -96,7 +97,7 @@ func (a *Asked) failOtherResult(got, want kvapi.Result) {
 		a.failStale(got, want)
 	}
 	a.failf(AnswersItsOwn, "%v, which replied %s; expected %s, or a status other than Done",
-		a, a.text(got), a.text(want))
+		a, a.got(got), a.want(want))
 }
 
 // wrongHint describes a reply to what that names hint as the leader.
@@ -107,7 +108,7 @@ func wrongHint(server labrpc.NodeID, what string, hint, leader labrpc.NodeID) *t
 	}
 	return Rules.Broken(OnlyLeadersAnswer,
 		"server %d is not the leader, and its reply to %s named server %d as the leader; expected %s",
-		server, what, hint, want).
+		server, what, about.Value(server, "named as the leader", hint), want).
 		Because("Clerks send their next request to the server named in the reply. To name nobody, " +
 			"use raftapi.Nobody, because 0 is a valid server.")
 }
@@ -125,11 +126,11 @@ func (s *Stage) role(server labrpc.NodeID) string {
 
 // fail fails the run with the requests that belong to the violation, and their entries in the
 // logs of these servers. If a command was executed twice, it shows only this command.
-func (s *Stage) fail(b *trace.RuleError, about func(c kvapi.Command) bool, servers ...labrpc.NodeID) {
+func (s *Stage) fail(b *trace.RuleError, isAbout func(c kvapi.Command) bool, servers ...labrpc.NodeID) {
 	times := make(map[kvapi.Command]int)
 	all := s.journal.exchanges(func(x *exchange) bool {
 		times[x.command]++
-		return about(x.command)
+		return isAbout(x.command)
 	})
 	again := slices.DeleteFunc(slices.Clone(all), func(x *exchange) bool { return times[x.command] == 1 })
 	if len(again) > 0 {
@@ -142,6 +143,9 @@ func (s *Stage) fail(b *trace.RuleError, about func(c kvapi.Command) bool, serve
 	show(b, all, nil)
 	for _, p := range servers {
 		b.Nodes = append(b.Nodes, int(p))
+		for _, x := range all {
+			b.Mark(inLogs(p, x.command))
+		}
 		b.Detail = append(b.Detail, s.logs[p].describe(func(c kvapi.Command) bool {
 			return slices.ContainsFunc(all, func(x *exchange) bool { return x.command == c })
 		})...)

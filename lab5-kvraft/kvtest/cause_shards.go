@@ -8,6 +8,7 @@ import (
 
 	"distlabs/lab5-kvraft/kvapi"
 	"distlabs/labrpc"
+	"distlabs/labrpc/about"
 	"distlabs/labrpc/trace"
 )
 
@@ -18,7 +19,8 @@ func (m *Moving) incomplete(now kvapi.Place, version kvapi.Version, want kvapi.P
 	got := held(kvapi.Value{Value: now.String(), Version: version})
 	b := Rules.Broken(MovesEnd,
 		"client %d's Move(%d, %d) returned, but the placement service has %s for key %s; expected %q",
-		m.k.number, m.shard, m.group, got, kvapi.PlaceKey(m.shard), want)
+		m.k.number, m.shard, m.group, about.Value(m.k.host, "place", got), kvapi.PlaceKey(m.shard),
+		about.Value(m.k.host, "expected", want))
 	m.k.c.showMove(b, m.shard)
 	return b
 }
@@ -27,7 +29,7 @@ func (m *Moving) incomplete(now kvapi.Place, version kvapi.Version, want kvapi.P
 func (c *Cluster) notSoon(rule string, limit time.Duration, a *Pending, although string) *trace.RuleError {
 	b := c.stuck(a.k, limit)
 	b.Rule, b.Why = rule, Rules.Broken(rule, "").Why
-	b.Text = fmt.Sprintf("client %d's %v did not return within %s, although %s",
+	b.Reword("client %d's %v did not return within %s, although %s",
 		a.k.number, a.command, span(limit), although)
 	c.showMove(b, kvapi.ShardOf(a.command.Key))
 	return b
@@ -80,7 +82,7 @@ func (c *Cluster) explain(key string, at time.Duration) (lines []string) {
 func (c *Cluster) keyNotForgotten(p labrpc.NodeID, key string, now kvapi.Place) *trace.RuleError {
 	shard := kvapi.ShardOf(key)
 	b := Rules.Broken(ShardIsForgotten, "%s still has key %s from shard %d, which belongs to group %d",
-		c.journal.name(p), kvapi.KeyText(key), shard, now.To)
+		c.journal.name(p), keyOn(p, key), shard, now.To)
 	b.Nodes = []int{int(p)}
 	c.showMove(b, shard)
 	return b
@@ -90,7 +92,8 @@ func (c *Cluster) keyNotForgotten(p labrpc.NodeID, key string, now kvapi.Place) 
 func (c *Cluster) diskTooLarge(rule string, p labrpc.NodeID, limit int, although string) *trace.RuleError {
 	disk := c.Net().Disk(p)
 	b := Rules.Broken(rule, "%s has a %d-byte snapshot and a %d-byte log, although %s; expected at most %d bytes",
-		c.journal.name(p), disk.SnapshotSize(), disk.RaftStateSize(), although, limit)
+		c.journal.name(p), about.Value(p, "bytes of the snapshot", disk.SnapshotSize()),
+		about.Value(p, "bytes of the log", disk.RaftStateSize()), although, about.Value(p, "limit", limit))
 	size := 0
 	for key, v := range c.stateOf(p).Data {
 		size += len(key) + len(v.Value)

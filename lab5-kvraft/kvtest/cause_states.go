@@ -9,6 +9,7 @@ import (
 	"distlabs/lab4-raft/rafttest"
 	"distlabs/lab5-kvraft/kvapi"
 	"distlabs/labrpc"
+	"distlabs/labrpc/about"
 	"distlabs/labrpc/trace"
 )
 
@@ -50,7 +51,8 @@ func mapNotCopied(
 	b := Rules.Broken(StateTellsItsIndex,
 		"on %s, State returned index %d with key %s = %s. Later commands modified the returned map, "+
 			"so the key is now %s. State must return a copy.",
-		name, index, kvapi.KeyText(key), held(then), held(now)).
+		name, index, keyOn(server, key), about.Value(server, "returned", held(then)),
+		about.Value(server, "changed to", held(now))).
 		Because("The caller of State reads the map while the server keeps executing commands.")
 	b.Nodes = []int{int(server)}
 	return b
@@ -58,8 +60,9 @@ func mapNotCopied(
 
 func (c *Cluster) tokenTwice(p labrpc.NodeID, key, token string) *trace.RuleError {
 	b := Rules.Broken(ExactlyOnce, "on %s, key %s contains %q twice, but it was only appended once",
-		c.journal.name(p), kvapi.KeyText(key), token)
+		c.journal.name(p), keyOn(p, key), about.Value(p, "twice", token))
 	b.Nodes = []int{int(p)}
+	b.Mark(inLogs(p, Append(key, token)))
 	show(b, c.journal.exchanges(func(x *exchange) bool { return x.command.Value == token }),
 		c.proposed(func(p proposal) bool { return p.command.Value == token }))
 	return b
@@ -71,7 +74,8 @@ func (c *Cluster) changedWithoutCommand(p labrpc.NodeID, then sight, s kvapi.Sta
 	b := Rules.Broken(SameLogSameState,
 		"on %s, key %s was %s at %s and is now %s, but the server executed nothing in between: "+
 			"State returned index %d both times",
-		c.journal.name(p), kvapi.KeyText(key), held(then.data[key]), trace.Seconds(then.at), held(s.Data[key]), s.Index)
+		c.journal.name(p), keyOn(p, key), about.Value(p, "value earlier", held(then.data[key])), trace.Seconds(then.at),
+		about.Value(p, "value now", held(s.Data[key])), s.Index)
 	b.Nodes = []int{int(p)}
 	b.Why = "The state may only change when a command is executed, and the index must change at the same time. " +
 		"(package kvapi, State)"
@@ -88,7 +92,9 @@ func (c *Cluster) statesDiffer(p labrpc.NodeID, then sight, s kvapi.State, pair 
 		one, other = one+" before a restart", other+" after it"
 	}
 	b := Rules.Broken(SameLogSameState, "after index %d, key %s is %s on %s and %s on %s",
-		s.Index, kvapi.KeyText(key), held(then.data[key]), one, held(s.Data[key]), other)
+		about.Entry(p, s.Index), keyOn(about.EveryNode, key),
+		about.Value(then.server, "first value", held(then.data[key])), one,
+		about.Value(p, "second value", held(s.Data[key])), other)
 	if before > 0 {
 		b.Show(nil, "after index %d, both had the same state", before)
 	}

@@ -8,6 +8,7 @@ import (
 	"distlabs/lab4-raft/raftapi"
 	"distlabs/lab5-kvraft/kvapi"
 	"distlabs/labrpc"
+	"distlabs/labrpc/about"
 	"distlabs/labrpc/trace"
 )
 
@@ -189,8 +190,9 @@ func (c *Cluster) expectSameData(service int) {
 			}
 			if c.Now() > deadline {
 				c.Failf(SameLogSameState, "%s after the last command, key %s was still %s on %s and %s on %s",
-					span(c.patience()), kvapi.KeyText(key),
-					held(one[key]), c.journal.name(servers[0]), held(other[key]), c.journal.name(p))
+					span(c.patience()), keyOn(about.EveryNode, key),
+					about.Value(servers[0], "its value", held(one[key])), c.journal.name(servers[0]),
+					about.Value(p, "its value", held(other[key])), c.journal.name(p))
 			}
 		}
 	}

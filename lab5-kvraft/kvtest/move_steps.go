@@ -5,6 +5,7 @@ import (
 
 	"distlabs/lab5-kvraft/kvapi"
 	"distlabs/labrpc"
+	"distlabs/labrpc/about"
 )
 
 // Step returns a step of a move (5E).
@@ -24,7 +25,7 @@ func (s *Stage) ExpectElsewhere(rule string, a *Asked, because string) {
 		case kvapi.Elsewhere:
 			return ""
 		case kvapi.Done:
-			a.failf(rule, "%v, which replied %s, although %s; expected %q", a, a.text(result), because, kvapi.Elsewhere)
+			a.failf(rule, "%v, which replied %s, although %s; expected %q", a, a.got(result), because, kvapi.Elsewhere)
 		case kvapi.NotLeader:
 			a = s.ask(a.Server, a.Command)
 		}
@@ -40,7 +41,8 @@ func (s *Stage) ExpectIgnored(server labrpc.NodeID, step kvapi.Command, key stri
 	if now := s.WaitForExecution(server).Data[key]; now != before {
 		s.Failf(StaleStepsAreIgnored,
 			"server %d received a duplicate or stale %v, which changed key %s from %s to %s.",
-			server, step, kvapi.KeyText(key), held(before), held(now))
+			server, inLogs(server, step), keyOn(server, key), about.Value(server, "value before", held(before)),
+			about.Value(server, "value after", held(now)))
 	}
 	get := s.Client().Ask(server, 1, Get(key))
 	if has {

@@ -12,6 +12,7 @@ import (
 	"distlabs/lab4-raft/rafttest"
 	"distlabs/lab5-kvraft/kvapi"
 	"distlabs/labrpc"
+	"distlabs/labrpc/about"
 	"distlabs/labrpc/explore"
 	"distlabs/labrpc/simtest"
 )
@@ -32,7 +33,6 @@ const (
 const (
 	keysState   = "keys"
 	placesState = "places of shards, with versions"
-	waitsState  = "waits for"
 )
 
 // The sources of states that the test sets.
@@ -121,6 +121,30 @@ func loggedText(command any) string {
 	return text
 }
 
+// keyOn prints a key, and marks it in the list of a server's keys.
+func keyOn(server labrpc.NodeID, key string) *about.Arg {
+	return about.Item(server, keysState, kvapi.KeyText(key))
+}
+
+// inLogs prints a command, and marks the entries that hold it.
+func inLogs(server labrpc.NodeID, c kvapi.Command) *about.Arg {
+	return about.With(c, about.Command(server, loggedText(c)))
+}
+
+// Marks lets the picture of a sentence about a request show its command in the server's log, and its key.
+func (a *Asked) Marks() []about.Mark {
+	return about.MarksOf(inLogs(a.Server, a.Command), keyOn(a.Server, a.Command.Key))
+}
+
+// got and want print the results that a test has compared.
+func (a *Asked) got(r kvapi.Result) *about.Arg  { return about.Value(a.Server, "replied", a.text(r)) }
+func (a *Asked) want(r kvapi.Result) *about.Arg { return about.Value(a.Server, "expected", a.text(r)) }
+
+// caller prints a client's call, and shows it in the row of the client's host.
+func (k *User) caller(call any) *about.Arg {
+	return about.Value(k.host, fmt.Sprintf("client %d's call", k.number), call)
+}
+
 // serviceStates describes what a server's State has returned. The keys of the placement service are the places of shards.
 func serviceStates(state kvapi.State, arePlaces, isLast bool) []explore.State {
 	keys, most := explore.State{Key: keysState, Value: "none"}, fewKeys
@@ -178,7 +202,7 @@ func (c *Cluster) calls(host int) []explore.State {
 		results = append(results, fmt.Sprintf("client %d's %.60v → %s", k.number, command, resultOf(command, result)))
 	}
 	return []explore.State{
-		{Key: waitsState, Value: cmp.Or(strings.Join(running, ", "), "none")},
+		{Key: "waits for", Value: cmp.Or(strings.Join(running, ", "), "none")},
 		{Key: "last results", Value: strings.Join(results, ", "), Known: true},
 	}
 }
@@ -264,7 +288,7 @@ func (p *Play) calls() []explore.State {
 		}
 	}
 	return []explore.State{
-		{Key: waitsState, Value: cmp.Or(strings.Join(running, ", "), "none")},
+		{Key: "waits for", Value: cmp.Or(strings.Join(running, ", "), "none")},
 		{Key: "last call that returned", Value: returned},
 	}
 }

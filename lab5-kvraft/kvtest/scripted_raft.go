@@ -6,6 +6,7 @@ import (
 
 	"distlabs/lab4-raft/raftapi"
 	"distlabs/labrpc"
+	"distlabs/labrpc/about"
 )
 
 // A scriptedRaft is the Raft of one incarnation of a server. It is a [kvapi.Raft] that
@@ -92,7 +93,7 @@ func (r *scriptedRaft) Snapshot(index raftapi.Index, snapshot []byte) {
 	case index > r.l.handed:
 		r.fail(SnapshotOfExecuted,
 			"server %d took a snapshot up to index %d, but has only received entries up to index %d",
-			r.l.id, index, r.l.handed)
+			r.l.id, about.Value(r.l.id, "snapshot up to", index), about.Entry(r.l.id, r.l.handed))
 		return
 	}
 	r.l.entries = slices.Clone(r.l.entries[index-r.l.base:])

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"distlabs/labrpc"
+	"distlabs/labrpc/about"
 	"distlabs/labrpc/trace"
 )
 
@@ -40,6 +41,7 @@ func (o *object[S, I, O]) violation(faults []fault) (b *trace.RuleError, picture
 				Detail:   e.table(),
 				Evidence: e.evidence(),
 			}
+			e.mark(b)
 			return b, func(w io.Writer) error { return e.draw(w, faults) }
 		}
 		text := fmt.Sprintf("there is no valid order for the %d calls on %s. Too many of them overlap to tell which one is wrong.",
@@ -276,6 +278,21 @@ func (e *explanation[S, I, O]) described(r *record[I, O], returned string) strin
 	input, output := short(e.model.Input(r.in)), short(e.model.Output(r.in, r.out))
 	return fmt.Sprintf("client %d's %s %s %s%s at %s",
 		r.client, input, returned, output, from, trace.Seconds(r.returnedAt))
+}
+
+// mark shows the wrong result in the row of the node that has received it, and marks the calls that exclude each other
+// in the nodes' logs.
+func (e *explanation[S, I, O]) mark(b *trace.RuleError) {
+	if reply := e.call.source(); reply != nil {
+		call := fmt.Sprintf("client %d's %s", e.call.client, short(e.model.Input(e.call.in)))
+		b.Mark(about.Value(reply.To, call, short(e.model.Output(e.call.in, e.call.out))))
+		if len(e.expected) > 0 {
+			b.Mark(about.Value(reply.To, "expected", strings.Join(e.expected[:min(maxNamed, len(e.expected))], " or ")))
+		}
+	}
+	for _, r := range e.contrary[:min(maxNamed, len(e.contrary))] {
+		b.Mark(about.Command(about.EveryNode, e.model.Input(r.in)))
+	}
 }
 
 // evidence returns the IDs of the replies with the results that exclude each other. The last ID belongs to the wrong
