@@ -164,6 +164,12 @@ func withoutStubFailures(g *marks.Grade) *marks.Grade {
 func dropStubFailures(g *marks.Grade, part marks.PartScore, t *marks.TestScore) {
 	switch {
 	case t.Verdict != marks.Fail || t.Runs == 0:
+	case isOptional(g, part) && wasSkipped(g, part) && !hasUnreadWork(g):
+		t.Verdict = marks.Skipped // leaving out a bonus part isn't a failure
+		t.Runs = 0
+		t.Evidence = nil
+		t.Notes = nil
+		t.Remark = ""
 	case part.OnlyStubs:
 		t.Evidence = nil
 		t.Notes = nil

@@ -47,7 +47,7 @@ type (
 // writeJUnit writes a result as a JUnit report with a suite for each part.
 func writeJUnit(w io.Writer, g *marks.Grade) error {
 	r := new(junitReport)
-	for _, part := range g.Parts {
+	for _, part := range withoutStubFailures(g).Parts {
 		r.add(junitSuiteOf(g, g.Lab+" "+part.Name, part))
 	}
 	return r.write(w)
