@@ -69,8 +69,7 @@ func costTableOf(t *testing.T, course *runner.Course, lab *marks.Lab, name, vari
 	require.NoError(t, err)
 	sub, err := course.Complete(program.Name(), program.Files, lab)
 	require.NoError(t, err)
-	suite, err := course.Build(lab, sub, lab.Hidden(), t.TempDir())
-	require.NoError(t, err)
+	suite := suiteOnce(t, course, lab, lab.Hidden(), sub.Files, nil).Solution(program.Name(), t.TempDir())
 	results, err := course.RunTests(t.Context(), suite, []marks.Test{test}, marks.Plan{Runs: 1}, runner.NewSlots(1))
 	require.NoError(t, err)
 	return results[name][0].Costs

@@ -103,13 +103,13 @@ func (k *Check) buildShared(ctx context.Context, folder string, reference map[st
 	dir := k.scratch(folder, k.Lab.Hidden())
 	suite, names, err := k.Course.BuildShared(k.Lab, reference, mutants, k.Lab.Hidden(), dir)
 	if err == nil {
-		err = k.compile(ctx, "the suite with all mutants", suite, k.Plan)
+		err = k.compile(ctx, "the shared suite", suite, k.Plan)
 	}
 	if ctx.Err() != nil {
 		return nil, nil, context.Cause(ctx)
 	}
 	if err != nil {
-		k.printf("  the mutants do not compile together, so they will be built separately: %v\n", err)
+		k.printf("  the programs do not compile together, so they will be built separately: %v\n", err)
 		return nil, nil, nil
 	}
 	return suite, names, nil

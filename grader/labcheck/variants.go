@@ -295,6 +295,24 @@ func (k *Check) variants(ctx context.Context) error {
 	return k.solutionsPass(ctx, on, combinations)
 }
 
+// buildSingleVariants builds one binary for those uncombined edits of the reference that can share it, and returns their names.
+func (k *Check) buildSingleVariants(ctx context.Context, combinations []Combination) (*runner.Suite, []string, error) {
+	reference, err := k.Course.Reference(k.Lab)
+	if err != nil {
+		return nil, nil, err
+	}
+	programs := make(map[string]map[string][]byte)
+	for _, c := range combinations {
+		if len(c.Variants) != 1 || c.Of != "" {
+			continue
+		}
+		if v := c.Variants[0]; v.Choice == "" && v.Base == nil && len(v.Files) == 0 {
+			programs[c.Name()] = c.Files
+		}
+	}
+	return k.buildShared(ctx, "variants", reference, programs)
+}
+
 // solutionsPass runs the hidden suite of a lab on correct solutions.
 func (k *Check) solutionsPass(ctx context.Context, lab *marks.Lab, combinations []Combination) error {
 	if len(combinations) == 0 {
@@ -305,12 +323,21 @@ func (k *Check) solutionsPass(ctx context.Context, lab *marks.Lab, combinations 
 	plan := marks.Plan{Runs: max(1, k.Plan.Runs/runsPerVariant), Salt: k.Plan.Salt}
 	testsOf := func(c Combination) []marks.Test { return slices.Collect(partsOf(k.Lab, c.Parts).Tests()) }
 	results := make([]marks.Results, len(combinations))
+	shared, names, err := on.buildSingleVariants(ctx, combinations)
+	if err != nil {
+		return err
+	}
 	var group errgroup.Group
 	group.SetLimit(k.Jobs)
 	for i, c := range combinations {
 		group.Go(func() (err error) {
 			name := fmt.Sprintf("variant-%d", i+1)
-			results[i], err = on.runSuite(ctx, name, c.Files, k.Lab.Hidden(), testsOf(c), plan, groupSize)
+			if slices.Contains(names, c.Name()) {
+				suite := shared.Solution(c.Name(), k.scratch(name, k.Lab.Hidden()))
+				results[i], err = on.runTests(ctx, suite, testsOf(c), plan, groupSize)
+			} else {
+				results[i], err = on.runSuite(ctx, name, c.Files, k.Lab.Hidden(), testsOf(c), plan, groupSize)
+			}
 			if err != nil {
 				return fmt.Errorf("%s: %w", c.Name(), err)
 			}

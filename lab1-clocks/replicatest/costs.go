@@ -89,13 +89,17 @@ func (c *Cluster) MeasureCosts() {
 	c.Converge()
 	c.Sleep(quietTimes[0])
 	small := c.WorkOf(func() { c.Sleep(quietTimes[0]) })
-	c.padding = valueBytes
-	for i := range storedValues {
-		c.Write(i%Servers, labrpc.NodeID(i%Servers), fmt.Sprint("key", i))
-	}
-	c.Converge()
 
-	idle := c.measureIdle(small.Bytes / small.Duration.Seconds())
+	// Short values come first, because it takes long to watch servers that keep sending a large store.
+	var idle blackbox.Work
+	for _, size := range []int{0, valueBytes} {
+		c.padding = size
+		for i := range storedValues {
+			c.Write(i%Servers, labrpc.NodeID(i%Servers), fmt.Sprint("key", i))
+		}
+		c.Converge()
+		idle = c.measureIdle(small.Bytes / small.Duration.Seconds())
+	}
 	spread, requests, bytes := c.measureWrites(idle)
 	kept, sent := c.measureAbsence(idle)
 	table := costTable
