@@ -1,18 +1,21 @@
 package main
 
 import (
-	"bytes"
-	"cmp"
 	"errors"
 	"fmt"
+	"go/ast"
 	"go/format"
+	"go/parser"
+	"go/token"
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"unicode"
 
 	"distlabs/labrpc/course"
+	"distlabs/labrpc/files"
 	"distlabs/labrpc/simtest"
 	"distlabs/labrpc/source"
 )
@@ -21,14 +24,17 @@ import (
 const (
 	schedulesFolder = "schedules"
 	schedulesTest   = "schedules_test.go"
+	// A folder's tests can be in two packages. This file is for the package that schedulesTest isn't in.
+	moreSchedulesTest = "more_schedules_test.go"
 )
 
 // saveTest saves a schedule and adds a test that runs it: "lost vote" becomes the file
-// schedules/lost-vote.json and the test TestOwnLostVote4A. It returns the name of the test.
-func saveTest(dir, name string, s simtest.Schedule) (test string, err error) {
+// schedules/lost-vote.json and the test TestOwnLostVote4A. It returns the names of the test and of its file.
+// If the folder's tests would no longer compile, it changes nothing.
+func saveTest(dir, name string, s simtest.Schedule) (test, testFile string, err error) {
 	words := strings.FieldsFunc(name, func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
 	if len(words) == 0 {
-		return "", errors.New("the test name must contain letters or digits")
+		return "", "", errors.New("the test name must contain letters or digits")
 	}
 	file := schedulesFolder + "/" + strings.ToLower(strings.Join(words, "-")) + ".json"
 	test = "TestOwn"
@@ -38,66 +44,81 @@ func saveTest(dir, name string, s simtest.Schedule) (test string, err error) {
 	}
 	original, _, _ := strings.Cut(s.Test, "/") // a subtest has no function
 	test += course.PartOf(filepath.Base(dir), original)
-	if _, err := os.Stat(filepath.Join(dir, file)); err == nil {
-		return "", fmt.Errorf("%s already exists; choose another name", file)
+	if files.Exists(filepath.Join(dir, file)) {
+		return "", "", fmt.Errorf("%s already exists; choose another name", file)
 	}
-	code, err := withTest(filepath.Join(dir, schedulesTest), dir, test, file, original)
+	testFile, code, err := placeFor(dir, test, original)
 	if err != nil {
-		return "", err
-	}
-	if err := os.MkdirAll(filepath.Join(dir, schedulesFolder), 0o777); err != nil {
-		return "", fmt.Errorf("cannot save the schedule: %w", err)
-	}
-	if err := s.Write(filepath.Join(dir, file)); err != nil {
-		return "", err
-	}
-	if err := os.WriteFile(filepath.Join(dir, schedulesTest), code, 0o666); err != nil {
-		return "", fmt.Errorf("cannot save the test: %w", err)
-	}
-	return test, nil
-}
-
-// withTest returns the contents of the file of tests with one more test.
-func withTest(path, dir, test, file, original string) ([]byte, error) {
-	code, err := os.ReadFile(path)
-	if errors.Is(err, fs.ErrNotExist) {
-		pkg, err := testPackage(dir)
-		if err != nil {
-			return nil, err
-		}
-		code = fmt.Appendf(nil, "package %s\n\nimport (\n\t\"testing\"\n\n\t\"distlabs/labrpc/simtest\"\n)\n", pkg)
-	} else if err != nil {
-		return nil, fmt.Errorf("cannot save the test: %w", err)
-	}
-	if bytes.Contains(code, []byte("func "+test+"(")) {
-		return nil, fmt.Errorf("%s already has a test called %s; choose another name", schedulesTest, test)
+		return "", "", err
 	}
 	code = fmt.Appendf(code, "\nfunc %s(t *testing.T) { simtest.Follow(t, %q, %s) }\n", test, file, original)
-	formatted, err := format.Source(code)
-	if err != nil {
-		return nil, fmt.Errorf("%s: %w", schedulesTest, err)
+	if code, err = withImports(code, "testing", "distlabs/labrpc/simtest"); err != nil {
+		return "", "", fmt.Errorf("%s: %w", testFile, err)
 	}
-	return formatted, nil
+	if err := os.MkdirAll(filepath.Join(dir, schedulesFolder), 0o777); err != nil {
+		return "", "", fmt.Errorf("cannot save the schedule: %w", err)
+	}
+	if err := s.Write(filepath.Join(dir, file)); err != nil {
+		return "", "", err
+	}
+	if err := files.Replace(filepath.Join(dir, testFile), code, 0o666); err != nil {
+		return "", "", fmt.Errorf("cannot save the test: %w", err)
+	}
+	return test, testFile, nil
 }
 
-// testPackage returns the name of the package of the tests in a folder.
-func testPackage(dir string) (string, error) {
-	tests, err := fs.Glob(os.DirFS(dir), "*_test.go")
-	if err != nil || len(tests) == 0 {
-		return "", fmt.Errorf("%s has no tests", dir)
-	}
-	name := ""
-	for _, file := range tests {
-		text, err := os.ReadFile(filepath.Join(dir, file))
-		if err != nil {
-			return "", fmt.Errorf("cannot save the test: %w", err)
+// placeFor returns the name and contents of the file for a new test that calls the original test. The file may not
+// exist yet.
+func placeFor(dir, test, original string) (name string, code []byte, err error) {
+	names, _ := fs.Glob(os.DirFS(dir), "[^._]*.go") // the pattern is valid; go ignores the other files
+	texts := make(map[string][]byte)
+	pkg := "" // of the original test
+	for _, name := range names {
+		if texts[name], err = files.Read(filepath.Join(dir, name)); err != nil {
+			return "", nil, fmt.Errorf("cannot save the test: %w", err)
 		}
-		if name = cmp.Or(source.PackageName(text), name); strings.HasSuffix(name, "_test") {
-			return name, nil
+		declared := source.Declared(texts[name])
+		if slices.Contains(declared, test) {
+			return "", nil, fmt.Errorf("%s already has a test called %s; choose another name", name, test)
+		}
+		if slices.Contains(declared, original) {
+			pkg = source.PackageName(texts[name])
 		}
 	}
-	if name == "" {
-		return "", fmt.Errorf("the test files in %s have no package clause", dir)
+	if pkg == "" {
+		return "", nil, fmt.Errorf("cannot save the test: it would call %s, which isn't in %s",
+			original, filepath.Base(dir))
 	}
-	return name, nil
+	for _, name := range []string{schedulesTest, moreSchedulesTest} {
+		switch code, exists := texts[name]; {
+		case !exists:
+			return name, []byte("package " + pkg + "\n"), nil
+		case source.PackageName(code) == pkg:
+			return name, code, nil
+		}
+	}
+	return "", nil, fmt.Errorf("cannot save the test: %s must begin with package %s", moreSchedulesTest, pkg)
+}
+
+// withImports adds the imports that a file lacks, and formats it. An editor removes them if a student deletes the
+// file's last test.
+func withImports(code []byte, paths ...string) ([]byte, error) {
+	fset := token.NewFileSet()
+	file, err := parser.ParseFile(fset, "", code, parser.ImportsOnly)
+	if err != nil {
+		return nil, err
+	}
+	var missing []string
+	for _, path := range paths {
+		quoted := `"` + path + `"`
+		importsIt := func(i *ast.ImportSpec) bool { return i.Name == nil && i.Path.Value == quoted }
+		if !slices.ContainsFunc(file.Imports, importsIt) {
+			missing = append(missing, quoted)
+		}
+	}
+	if len(missing) > 0 {
+		block := "\n\nimport (\n" + strings.Join(missing, "\n\n") + "\n)"
+		code = slices.Insert(code, fset.Position(file.Name.End()).Offset, []byte(block)...)
+	}
+	return format.Source(code)
 }
