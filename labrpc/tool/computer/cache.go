@@ -44,9 +44,3 @@ func isWronglyMissing(message string) bool {
 	files, _ := os.ReadDir(strings.TrimSuffix(folder, ")")) // if there is no such folder, Go is right
 	return slices.ContainsFunc(files, func(file os.DirEntry) bool { return strings.HasSuffix(file.Name(), ".go") })
 }
-
-// isToolCrash reports whether the compiler or the linker crashed. A partly damaged package is one possible cause.
-func isToolCrash(output string) bool {
-	signs := []string{": internal compiler error: ", "\tcmd/compile/", "\tcmd/link/"}
-	return slices.ContainsFunc(signs, func(sign string) bool { return strings.Contains(output, sign) })
-}

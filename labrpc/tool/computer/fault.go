@@ -193,8 +193,7 @@ func showsLabFile(output, folder string) bool {
 
 func buildError(folder, how, output string) error {
 	if isToolCrash(output) {
-		return errors.New(output + "\nGo crashed while building " + folder + ". A damaged build cache can cause this, " +
-			"so run go clean -cache and try again.")
+		return errors.New(output + "\n" + crashAdvice(folder, output))
 	}
 	if ShowsCode(output) {
 		return errors.New(strings.TrimSpace(folder+" does not compile "+how) + ":\n" + output)

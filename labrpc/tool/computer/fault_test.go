@@ -78,7 +78,15 @@ func TestBuildErrorDoesNotBlameCodeForACrashOfGo(t *testing.T) {
 		err := BuildError("lab1", "", crash)
 		require.ErrorContains(t, err, "go clean -cache")
 		require.NotContains(t, err.Error(), "does not compile")
+		require.NotContains(t, err.Error(), "that line")
 	}
+}
+
+func TestACrashAtAStudentsLineIsNotBlamedOnTheCache(t *testing.T) {
+	const crash = "# distlabs/lab1\nlab1/a.go:7:50: internal compiler error: func[T any](T) is not assignable to func(int)"
+	err := BuildError("lab1", "", crash)
+	require.ErrorContains(t, err, "crashed at lab1/a.go:7:50")
+	require.NotContains(t, err.Error(), "damaged")
 }
 
 func TestNoAdviceToAddAForbiddenModule(t *testing.T) {
