@@ -68,7 +68,7 @@ func (k *checker) changedBy(e ast.Expr, shared bool, seen map[types.Object]bool)
 			if p.X != e {
 				return nil
 			}
-			if call, ok := k.up(p).(*ast.CallExpr); ok && call.Fun == p && !k.isField(p) {
+			if !k.isField(p) && k.isCalled(p) {
 				return k.changedByMethod(p, e, shared, seen)
 			}
 			if k.isField(p) {
@@ -86,6 +86,9 @@ func (k *checker) changedBy(e ast.Expr, shared bool, seen map[types.Object]bool)
 			}
 		case *ast.CallExpr:
 			if tv, ok := k.Info.Types[p.Fun]; ok && tv.IsType() && p.Fun != e {
+				if _, isBasic := under(k.Info.TypeOf(e)).(*types.Basic); isBasic && !isUnknown(k.Info.TypeOf(e)) {
+					return nil // a copy, even if it is converted to a type parameter
+				}
 				if isInterface(tv.Type) && k.holdsRef(e) {
 					return hidden(e)
 				}
@@ -249,8 +252,15 @@ func (k *checker) changedByCall(call *ast.CallExpr, e ast.Expr, seen map[types.O
 		return nil
 	}
 	away := &change{e.Pos(), "passes it to " + source.Text(call.Fun) + ", which may change it"}
-	if fn := k.Callee(call); fn != nil && !k.isMethodExpr(call.Fun) {
+	function := source.WithoutTypeArguments(call.Fun)
+	if fn := k.Callee(call); fn != nil {
 		i := 0
+		if k.isMethodExpr(function) { // the first argument is the receiver
+			if arg == 0 {
+				return k.changedByMethod(ast.Unparen(function).(*ast.SelectorExpr), e, false, seen)
+			}
+			i++
+		}
 		for _, field := range fn.Type.Params.List {
 			for _, name := range field.Names {
 				_, variadic := field.Type.(*ast.Ellipsis)
@@ -265,7 +275,7 @@ func (k *checker) changedByCall(call *ast.CallExpr, e ast.Expr, seen map[types.O
 		}
 		return away
 	}
-	path, name := k.Qualified(call.Fun)
+	path, name := k.Qualified(function)
 	if !k.holdsRef(e) && (arg != 0 || !slices.Contains([]string{"slices", "maps", "sort"}, path)) {
 		return nil // its type is unknown, and may be a function type
 	}
@@ -326,6 +336,19 @@ func (k *checker) wantsPointer(sel *ast.SelectorExpr) bool {
 func (k *checker) isMethodExpr(fun ast.Expr) bool {
 	sel, ok := ast.Unparen(fun).(*ast.SelectorExpr)
 	return ok && k.Info.Selections[sel] != nil && k.Info.Selections[sel].Kind() == types.MethodExpr
+}
+
+// isCalled reports whether a method is called where it is named, perhaps in parentheses or with type arguments.
+func (k *checker) isCalled(method ast.Expr) bool {
+	switch p := k.up(method).(type) {
+	case *ast.ParenExpr:
+		return k.isCalled(p)
+	case *ast.IndexExpr:
+		return p.X == method && k.isCalled(p)
+	case *ast.IndexListExpr:
+		return p.X == method && k.isCalled(p)
+	}
+	return k.callOf(method) != nil
 }
 
 // isField reports whether a selector names a field. If the type is unknown, this is

@@ -227,7 +227,12 @@ func (k *checker) exprState(e ast.Expr) string {
 	case *ast.KeyValueExpr:
 		return cmp.Or(k.exprState(e.Key), k.exprState(e.Value))
 	case *ast.IndexExpr:
+		if k.Info.Types[e.Index].IsType() { // a type argument
+			return k.exprState(e.X)
+		}
 		return cmp.Or(k.exprState(e.X), k.exprState(e.Index))
+	case *ast.IndexListExpr:
+		return k.exprState(e.X)
 	case *ast.SliceExpr:
 		return k.exprState(e.X)
 	case *ast.TypeAssertExpr:
