@@ -223,6 +223,11 @@ func TestCostlyFindingThingsOnTheSite(t *testing.T) {
 			search(p, answer)
 			require.NotContains(t, p.Text(".search ol"), answer)
 		}
+		for _, query := range []string{"what is write skew?", "write skew"} { // only an answer defines this term
+			require.Regexp(t, `^handouts/lab5-transactions.html#fold-answer`, search(p, query)[0])
+		}
+		p.Click(".search li a")
+		p.Until(`document.querySelector("details[open] > :target")?.parentElement.textContent.includes("write skew")`)
 	})
 	t.Run("keyboard", func(t *testing.T) {
 		p := open(t, "handouts/quiz/lab1-clocks.html", 1366)

@@ -33,6 +33,8 @@ type entry struct {
 	Text  string   `json:"text"`
 	Terms []string `json:"terms,omitempty"`
 	Rules []string `json:"rules,omitempty"`
+
+	Answers map[string]string `json:"answers,omitempty"`
 }
 
 // addSearch writes the search script and its index. The index is a script too, because a page that is opened from a
@@ -47,12 +49,13 @@ func (b *builder) addSearch() error {
 		for _, p := range b.passages(name) {
 			address := url.URL{Path: b.place(name), Fragment: p.ID}
 			line, err := json.Marshal(entry{
-				Href:  address.String(),
-				Title: p.Title,
-				Under: p.Under,
-				Text:  p.Text,
-				Terms: p.Terms,
-				Rules: p.Rules,
+				Href:    address.String(),
+				Title:   p.Title,
+				Under:   p.Under,
+				Text:    p.Text,
+				Terms:   p.Terms,
+				Rules:   p.Rules,
+				Answers: p.Answers,
 			})
 			if err != nil {
 				return fmt.Errorf("write the search index: %s: %w", name, err)

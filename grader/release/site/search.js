@@ -41,13 +41,22 @@ function highlighted(text, query) {
   return [...pieces, text.slice(done)];
 }
 
+// answerWith returns the id of the folded answer that has the query's test or term, unless the open text has it too.
+function answerWith({ title, text, answers = {} }, query) {
+  const isOnlyIn = (term, pattern) => has(term, pattern) && !has(`${title}\n${text}`, pattern);
+  const patterns = query.test ? [query.test] : [query.phrase, ...query.pairs, ...query.words];
+  return Object.entries(answers).find(([term]) => patterns.some((pattern) => isOnlyIn(term, pattern)))?.[1];
+}
+
 function resultOf(entry, query) {
-  const label = [entry.rules && "Rule", entry.under !== entry.title && entry.under].filter(Boolean).join(" · ");
+  const answer = answerWith(entry, query);
+  const label = [entry.rules && "Rule", answer && "In the answer to a question", entry.under !== entry.title && entry.under].filter(Boolean).join(" · ");
   const link = element("a",
     element("b", ...highlighted(entry.title, query)), " ",
     element("small", label), " ",
     element("span", ...highlighted(excerpt(entry, query), query)));
   link.href = new URL(entry.href, site);
+  if (answer) link.hash = answer; // which opens the fold
   return element("li", link);
 }
 

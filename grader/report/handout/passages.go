@@ -18,6 +18,8 @@ type Passage struct {
 	Text  string   // one line for each paragraph or row
 	Terms []string // the terms that it emphasises, which is how handouts introduce them
 	Rules []string // the rules that it defines
+
+	Answers map[string]string // for each term that is in a folded answer, the ID of the fold
 }
 
 // maxTermWords tells a term from an emphasised sentence, such as a caption.
@@ -52,6 +54,7 @@ type splitter struct {
 type position struct {
 	current  *Passage
 	inAnswer bool
+	answerID string // of the answer's fold; "" outside an answer, or if the fold has no summary
 }
 
 func (s *splitter) add(id, title string) *Passage {
@@ -70,7 +73,7 @@ func (s *splitter) visit(n ast.Node) {
 	isTestInAnswer := s.inAnswer && n.Kind() == ast.KindCodeSpan && strings.HasPrefix(s.page.words(n), "Test")
 	if n.Kind() == ast.KindEmphasis || isTestInAnswer {
 		if term := s.page.words(n); len(term) > 1 && len(strings.Fields(term)) <= maxTermWords {
-			s.current.Terms = append(s.current.Terms, term)
+			s.addTerm(term)
 		}
 	}
 	if s.inAnswer {
@@ -92,6 +95,17 @@ func (s *splitter) visit(n ast.Node) {
 	case *table.TableRow:
 		s.visitRow(n)
 	}
+}
+
+func (s *splitter) addTerm(term string) {
+	s.current.Terms = append(s.current.Terms, term)
+	if s.answerID == "" {
+		return
+	}
+	if s.current.Answers == nil {
+		s.current.Answers = make(map[string]string)
+	}
+	s.current.Answers[term] = s.answerID
 }
 
 func (s *splitter) visitParagraph(text string) {
@@ -134,6 +148,7 @@ func (s *splitter) visitFolds(block *ast.HTMLBlock) {
 			title := html.UnescapeString(codeMarks.Replace(summary))
 			if afterQuestion && !standardSummary.MatchString(title) || answerSummary.MatchString(title) {
 				s.current.Text += title + "\n"
+				s.answerID = idOf(block)
 			} else {
 				s.position = position{current: s.add(idOf(block), title)}
 			}

@@ -41,3 +41,9 @@ func TestPassagesLeaveOutAnswers(t *testing.T) {
 		require.Contains(t, all[0].Terms, "secret", name)
 	}
 }
+
+func TestATermInAnAnswerLeadsToItsFold(t *testing.T) {
+	page := "# Title\n\n" + fold("Answer", "It is *one*.") + "It is *open*.\n\n" + fold("Hint", "See `TestTwo4A`.")
+	all := Parse([]byte(page), make(IDs)).Passages()
+	require.Equal(t, map[string]string{"one": "fold-answer", "TestTwo4A": "fold-hint"}, all[0].Answers)
+}
