@@ -3,6 +3,7 @@ package main
 import (
 	"bytes"
 	"context"
+	"crypto/rand"
 	_ "embed"
 	"fmt"
 	"html/template"
@@ -25,14 +26,17 @@ var quizPage = template.Must(template.New("quiz").Funcs(template.FuncMap{
 // others.
 func (t *examiner) writePage(ctx context.Context, path string, questions <-chan quiz.Question) error {
 	var all []quiz.Question
-	write := func(more bool) error {
+	id := rand.Text() // keeps the page from showing the answers to an earlier quiz
+	write := func(more bool, whyFewer string) error {
 		var b bytes.Buffer
 		err := quizPage.Execute(&b, map[string]any{
+			"ID":        id,
 			"Lab":       t.lab.Name,
 			"Self":      t.lab.Self,
 			"Flags":     t.flags,
 			"Questions": all,
 			"More":      more,
+			"WhyFewer":  whyFewer,
 		})
 		if err == nil {
 			err = files.Replace(path, b.Bytes(), 0o666)
@@ -53,7 +57,7 @@ func (t *examiner) writePage(ctx context.Context, path string, questions <-chan 
 			break
 		}
 		all = append(all, q)
-		if err := write(len(all) < t.questions); err != nil {
+		if err := write(len(all) < t.questions, ""); err != nil {
 			return err
 		}
 		if len(all) == 1 {
@@ -61,11 +65,19 @@ func (t *examiner) writePage(ctx context.Context, path string, questions <-chan 
 		}
 		t.term.Printf("%d of %d questions\n", len(all), t.questions)
 	}
+	whyFewer := ""
+	switch {
+	case len(all) == t.questions:
+		t.term.Printf("The quiz is complete.\n")
+	case ctx.Err() != nil: // an interrupted search says nothing about the program
+		whyFewer = fmt.Sprintf("This quiz has only %d of %d questions, because lab quiz was interrupted.",
+			len(all), t.questions)
+	default:
+		whyFewer = t.noMore(len(all))
+		t.term.Printf("\n%s\n", whyFewer)
+	}
 	if len(all) == 0 {
-		if ctx.Err() == nil { // an interrupted search says nothing about the program
-			t.term.Printf("%s", t.noMore())
-		}
 		return nil
 	}
-	return write(false)
+	return write(false, whyFewer)
 }

@@ -72,7 +72,7 @@ func (t *examiner) next(ctx context.Context, questions <-chan quiz.Question) (q 
 		case q, ok = <-questions:
 			t.term.ClearLine()
 			if !ok && ctx.Err() == nil {
-				t.term.Printf("%s", t.noMore())
+				t.term.Printf("\n%s\n", t.noMore(t.asked))
 			}
 			return q, ok
 		case <-ctx.Done():
@@ -98,14 +98,14 @@ func (t *examiner) next(ctx context.Context, questions <-chan quiz.Question) (q 
 	}
 }
 
-// noMore explains why there is no further question.
-func (t *examiner) noMore() string {
-	if t.asked > 0 {
-		return "\nThe remaining questions would repeat answers you've already seen. " +
-			"Run the quiz again for a different set.\n"
+// noMore explains why there is no further question after this number of them.
+func (t *examiner) noMore(count int) string {
+	if count > 0 {
+		return fmt.Sprintf("This quiz has only %d of %d questions, because further questions about your code would "+
+			"repeat the same answers. Run the quiz again for a different set.", count, t.questions)
 	}
-	return fmt.Sprintf("\nCouldn't create any questions, because too few of your lines make a test fail when "+
-		"removed. To see what a line is for, run \"%s why %s FILE:LINE%s\".\n", t.lab.Self, t.lab.Name, t.flags)
+	return fmt.Sprintf("Couldn't create any questions, because too few of your lines make a test fail when "+
+		"removed. To see what a line is for, run \"%s why %s FILE:LINE%s\".", t.lab.Self, t.lab.Name, t.flags)
 }
 
 // answer reads the number of an option. ok is false if the student ends the quiz.

@@ -117,12 +117,16 @@ func TestPageOfQuestions(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "quiz.html")
 	var out bytes.Buffer
 	term := &examiner{session: sessionIn("", &out), lab: lab.Lab{Self: "lab", Name: "lab4-raft"}, questions: 3}
-	questions := make(chan quiz.Question, 2)
-	questions <- question("raft.go:8:2", 0)
-	questions <- question("<b>raft.go:9:2", 1)
-	close(questions)
-	require.NoError(t, term.writePage(t.Context(), path, questions))
+	writeQuiz := func() {
+		questions := make(chan quiz.Question, 2)
+		questions <- question("raft.go:8:2", 0)
+		questions <- question("<b>raft.go:9:2", 1)
+		close(questions)
+		require.NoError(t, term.writePage(t.Context(), path, questions))
+	}
+	writeQuiz()
 	require.Contains(t, out.String(), path)
+	require.Contains(t, out.String(), "only 2 of 3 questions, because")
 
 	p := b.Open(t, browsertest.FileURL(path, ""), 1000, 1600)
 	require.Equal(t, 2, p.Count("form"))
@@ -142,10 +146,15 @@ func TestPageOfQuestions(t *testing.T) {
 	require.Equal(t, 1, p.Count(".wrong"))
 	p.Click("form:last-of-type label:last-of-type input")
 	p.Click("form:last-of-type button")
-	require.Equal(t, "1 of 2 correct so far.", p.Text("#score"))
+	require.Equal(t, "The quiz is over. You got 1 of 2 right.", p.Text("#score"))
 	p.Reload()
 	require.Equal(t, 2, p.Count(".reason:not([hidden])"))
-	require.Equal(t, "1 of 2 correct so far.", p.Text("#score"))
+	require.Equal(t, "The quiz is over. You got 1 of 2 right.", p.Text("#score"))
+	require.Contains(t, p.Text("footer"), "only 2 of 3 questions, because")
+
+	writeQuiz()
+	p.Reload()
+	require.Zero(t, p.Count(".reason:not([hidden]), input:checked"), "the answers belong to the earlier quiz")
 	require.Empty(t, p.Complaints())
 }
 
