@@ -142,13 +142,13 @@ func (c *Cluster) limit(p labrpc.NodeID, method string) (returned func()) {
 	return c.Limit(call)
 }
 
-// silent returns a checker of [KilledIsSilent] for a server that has been killed: between from and until, it must
+// silent returns a checker of [KilledIsSilent] for a server that has been killed: after from and up to until, it must
 // send no request and apply nothing. The checker ends when the server crashes.
 func silent(p labrpc.NodeID, from, until time.Duration) trace.Checker {
 	crashed := false
 	return trace.CheckerFunc(func(e *trace.Event) *trace.RuleError {
 		crashed = crashed || e.Kind == trace.Crash && e.Node == int(p)
-		if crashed || e.Node != int(p) || e.At < from || e.At > until {
+		if crashed || e.Node != int(p) || e.At <= from || e.At > until {
 			return nil
 		}
 		sendsRequest := e.Kind == trace.Send && !e.Reply

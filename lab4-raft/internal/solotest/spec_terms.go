@@ -195,9 +195,10 @@ func (s *spec) onSend(m request, sent time.Duration) {
 	}
 }
 
-// onSendAfterKill: after Kill, the server has an election timeout to complete what it has started.
+// onSendAfterKill: after Kill, the server has an election timeout to complete what it has started. Its last
+// requests may then still wait for the disk.
 func (s *spec) onSendAfterKill() {
-	if s.now > s.killedAt+s.ElectionMax {
+	if s.now > s.killedAt+s.ElectionMax+sendLag {
 		s.violates(killedIsSilent, "your server sent a request %v after Kill", s.since(s.killedAt))
 	}
 }

@@ -436,6 +436,11 @@ func TestHistories(t *testing.T) {
 			h.exchange(entries(1, h.log(1, 1), 0), 1, true)
 			h.apply(either(wrong, h.log(1, 1), h.log(1)))
 		}},
+		{"a last election after Kill waits for the disk", partC, killedIsSilent, func(h *history, wrong bool) {
+			h.killedAt = h.now
+			h.now += h.ElectionMax + either(wrong, sendLag+ms, 20*ms)
+			h.onSendAfterKill()
+		}},
 		{"a write that ends after Kill", partC, persistBeforePromise, func(h *history, wrong bool) {
 			h.onSave(raftapi.Saved{CurrentTerm: 1}, nil)
 			h.lead()
