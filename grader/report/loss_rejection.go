@@ -169,7 +169,7 @@ func dropStubFailures(g *marks.Grade, part marks.PartScore, t *marks.TestScore) 
 		t.Runs = 0
 		t.Evidence = nil
 		t.Notes = nil
-		t.Remark = ""
+		t.Remark = "part " + part.Name + " was " + notAttempted(g)
 	case part.OnlyStubs:
 		t.Evidence = nil
 		t.Notes = nil

@@ -297,7 +297,8 @@ func writeParts(g *marks.Grade, p printer) {
 			if t.Policy != (marks.Policy{}).String() {
 				p("      This test earns %s.", t.Policy)
 			}
-			if wasTested(g) && t.Remark != "" && t.Verdict != marks.Fail {
+			isInHeading := t.Verdict == marks.Skipped && wasSkipped(g, part)
+			if wasTested(g) && t.Remark != "" && t.Verdict != marks.Fail && !isInHeading {
 				p.lines("      ", t.Remark)
 			}
 			isExplained := func(e marks.Evidence) bool { return explained[e.Rule] || len(part.Replaced) > 0 }
