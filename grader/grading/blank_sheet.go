@@ -14,6 +14,7 @@ import (
 	"distlabs/grader/internal/format"
 	"distlabs/grader/marks"
 	"distlabs/grader/people"
+	"distlabs/grader/report"
 )
 
 // If no sheet has a marked part's column, the report's folder gets a sheet to fill in, and later gradings read it.
@@ -23,7 +24,7 @@ func (gr *Grading) findOwnSheet() {
 	if gr.Out == "" || gr.Regrades != "" || gr.Sample || gr.Lab.Marked == nil {
 		return
 	}
-	own := filepath.Join(gr.Out, "marks-"+format.Slug(gr.Lab.Marked[0].Name)+".csv")
+	own := filepath.Join(gr.Out, report.SheetFile(gr.Lab))
 	others := slices.DeleteFunc(slices.Clone(gr.Marks), func(file string) bool { return disk.Same(file, own) })
 	sheets, err := marksheet.Open(others)
 	if err != nil {

@@ -1,8 +1,11 @@
 package report
 
 import (
+	"path/filepath"
 	"slices"
 
+	"distlabs/grader/internal/disk"
+	"distlabs/grader/internal/format"
 	"distlabs/grader/marks"
 )
 
@@ -36,6 +39,23 @@ func (v *classView) Markings() (all []marking) {
 		}
 	}
 	return all
+}
+
+// SheetFile returns the name of the sheet of marks that a grading may write into the report's folder. The lab must have a
+// marked part.
+func SheetFile(lab *marks.Lab) string { return "marks-" + format.Slug(lab.Marked[0].Name) + ".csv" }
+
+// Sheet returns the name of that sheet if it exists and a mark is still missing, or else "".
+func (v *classView) Sheet() string {
+	if !slices.ContainsFunc(v.Grades, awaitsMark) || !disk.Exists(filepath.Join(v.Report.Out, SheetFile(v.Report.Lab))) {
+		return ""
+	}
+	return SheetFile(v.Report.Lab)
+}
+
+// HasResults reports whether statistics make sense. Without tests, they would count each missing mark as a total of 0.
+func (v *classView) HasResults() bool {
+	return v.Report.Lab.HasTests() || !slices.ContainsFunc(v.Grades, awaitsMark)
 }
 
 func awaitsMark(g *marks.Grade) bool {

@@ -97,6 +97,8 @@ func whyItCounts(g *marks.Grade) string {
 		return ", but it earns no points because it is later than your free days allow"
 	case marks.IsClosed(g):
 		return ", but it earns no points because its work came after the closing time"
+	case len(g.Parts) == 0:
+		return whyTheVersionCounts(g)
 	case g.Withheld > 0 || slices.ContainsFunc(c.Candidates, scoresMore):
 		return ", but your grade isn't final yet"
 	case c.Rule.TakesNewest() && c.Counted < len(c.Candidates)-1:
@@ -107,6 +109,17 @@ func whyItCounts(g *marks.Grade) string {
 		return ", because it is the earliest commit with your best score after any late penalty"
 	}
 	return ", because it gives you the best score after any late penalty"
+}
+
+// whyTheVersionCounts is [whyItCounts] for a document, whose date alone decides.
+func whyTheVersionCounts(g *marks.Grade) string {
+	switch {
+	case slices.ContainsFunc(g.Marks, isMissing), g.Choice.Candidates[g.Choice.Counted].WasFinal:
+		return ""
+	case marks.IsLate(g):
+		return ", because no version was on time, and this is the last one from the first late day that has any"
+	}
+	return ", because it has your last version before the deadline"
 }
 
 func afterPenalty(c marks.Candidate) string {

@@ -180,6 +180,9 @@ func (v documentView) ForceFlag(commit string) string {
 	return format.ShellFlag("-commit", v.Page.Grade.Student+"="+commit)
 }
 
+// isMissing reports whether a mark is 0 because there was nothing to mark.
+func isMissing(m marks.Mark) bool { return m.Document.IsMissing() && m.Points == 0 && !m.IsPending }
+
 // isOnlyDocuments reports whether a result consists of documents, whose marks the page shows beside them.
 func isOnlyDocuments(g *marks.Grade) bool {
 	return len(g.Parts) == 0 && !slices.ContainsFunc(g.Marks, func(m marks.Mark) bool { return m.Document == nil })

@@ -150,7 +150,7 @@ func (v gradeView) Explanations() []*explanation {
 		return explainOther(v.Page.Grade)
 	}
 	return slices.DeleteFunc(explain(v.Page.Grade), func(x *explanation) bool {
-		return isOnlyDocuments(v.Grade) && (x.kind == lostToMark || x.kind == pendingMark)
+		return isOnlyDocuments(v.Grade) && (x.HasComments() || x.kind == pendingMark)
 	})
 }
 
