@@ -27,6 +27,13 @@ func (r *Release) news(had, changes Tree) string {
 			added = append(added, "public tests for "+strings.Join(parts, ", "))
 		}
 	}
+	for _, lab := range r.course.Labs {
+		isImported := !slices.Contains(labNames(r.labs), lab.Dir) && len(r.Files.Below(lab.Dir)) > 0
+		if isImported && len(had.Below(lab.Dir)) == 0 {
+			added = append(added, "the code of "+lab.Dir+" (only so that the tests compile)")
+			whole = append(whole, lab.Dir+"/")
+		}
+	}
 	for _, lab := range r.reference {
 		if dir := solutions + "/" + lab; len(had.Below(dir)) == 0 {
 			added = append(added, "our solution to "+lab+" in "+dir)

@@ -152,6 +152,9 @@ func TestAStandalonePartBringsOnlyTheCodeOfEarlierLabs(t *testing.T) {
 			require.True(t, isSource(name), name)
 		}
 	}
+	news := first.news(nil, first.Files)
+	require.Contains(t, news, "lab1-toy")
+	require.NotContains(t, news, "lab1-toy/", "the earlier lab's files aren't listed one by one")
 }
 
 func TestReadmeStatesFreeDaysAndMarkedWork(t *testing.T) {
