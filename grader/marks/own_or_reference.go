@@ -33,18 +33,38 @@ func (l *Lab) WithoutStandalone() *Lab {
 	return &rest
 }
 
-// NeedsReference reports whether a submission must also run on the reference Raft, given its result on the student's
-// own Raft. If that result counts, missing bonus points do not require a second run, because most students skip the
-// bonus parts. Neither do the points of a standalone part, unless the submission couldn't be run.
+// NeedsReference reports whether all parts except the standalone ones must also run on the reference Raft, given a
+// submission's result on the student's own Raft. If that result counts, missing bonus points do not require a second
+// run, because most students skip the bonus parts. Neither do the points of a standalone part, or of a part with its
+// own round, unless the submission couldn't be run.
 func (l *Lab) NeedsReference(own *Grade) bool {
 	if l.Counts == Reference {
 		return true
 	}
 	bonusCounts := l.Counts == Better || own.Max == 0 // Max is 0 if only bonus parts were graded
 	return slices.ContainsFunc(own.Parts, func(score PartScore) bool {
-		isStandalone := slices.ContainsFunc(l.Parts, func(p Part) bool { return p.Name == score.Name && p.Standalone })
-		return score.Points < score.Max && (bonusCounts || !score.Bonus) && (!isStandalone || own.Rejection != nil)
+		isApart := slices.ContainsFunc(l.Parts, func(p Part) bool {
+			return p.Name == score.Name && (p.Standalone || p.OwnRound)
+		})
+		return score.Points < score.Max && (bonusCounts || !score.Bonus) && (!isApart || own.Rejection != nil)
 	})
+}
+
+// SecondRound returns the lab with the parts that must also run on the reference Raft, or nil if there are none. Unless
+// [Lab.NeedsReference], these are the parts with their own round that the student has begun, and that have lost points.
+func (l *Lab) SecondRound(own *Grade) *Lab {
+	if l.NeedsReference(own) {
+		return l.WithoutStandalone()
+	}
+	some := *l
+	some.Parts = slices.DeleteFunc(slices.Clone(l.Parts), func(p Part) bool {
+		hasLost := func(score PartScore) bool { return score.Name == p.Name && !score.Stubs && score.Points < score.Max }
+		return !p.OwnRound || !slices.ContainsFunc(own.Parts, hasLost)
+	})
+	if len(some.Parts) == 0 {
+		return nil
+	}
+	return &some
 }
 
 // Together returns the result that counts, and stores the other result in its field Other. If the same [Rejection]

@@ -19,6 +19,7 @@ import (
 type prepared struct {
 	on       marks.Base // the student's own Raft, or the reference
 	own      *prepared  // on the reference: the same submission on the student's own Raft
+	second   *marks.Lab // the parts that run again on the reference; nil until it is known which need to
 	sub      *intake.Submission
 	missing  []string // the stubs for which no file was submitted
 	warnings []string
@@ -37,8 +38,8 @@ func (p *prepared) standing(ctx context.Context, s *store.Store) (*Standing, err
 	return p.task.standing(ctx, s)
 }
 
-// sharesStandalone reports whether the standalone parts get the results that they had on the student's own Raft.
-func (p *prepared) sharesStandalone() bool { return p.own != nil && p.own.err == nil }
+// sharesResults reports whether the parts that need no second round get their results on the student's own Raft.
+func (p *prepared) sharesResults() bool { return p.own != nil && p.own.err == nil }
 
 // prepare vets a submission, creates its task, and builds the binaries that the task needs. If the submission could
 // not be read completely, err is the reason. If own is nil, it uses the student's own Raft. Otherwise it uses the

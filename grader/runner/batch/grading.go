@@ -9,6 +9,7 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -274,17 +275,18 @@ func (s *submission) grade(ctx context.Context) *marks.Grade {
 	defer stop()
 	own := s.prepare(first, nil, sub, err, s.scratch)
 	grade := s.gradeOn(first, own)
-	needsReference := s.usesReference(sub) && s.Lab.NeedsReference(grade)
+	own.second = s.Lab.SecondRound(grade)
+	needsReference := s.usesReference(sub) && own.second != nil
 	// If the second result may count, even a stopped grading must show that its runs are missing.
 	if needsReference && grade.Broken == "" && (ctx.Err() == nil || s.referenceMayCount()) {
 		if first.Err() != nil && ctx.Err() == nil { // the missing runs on the student's own files are no longer needed
-			own.err = first.Err() // so the second round runs the standalone parts too
+			own.err = first.Err() // so the second round runs all parts
 			if err := s.Store.Begin(context.WithoutCancel(ctx), s.Batch); err != nil {
 				s.stop(err)
 			}
 		}
 		s.ownGrade = grade
-		setRunsLeft(s.suiteRuns(s.Lab.WithoutStandalone()))
+		setRunsLeft(s.suiteRuns(own.second))
 		grade = marks.Together(s.Lab.Counts, grade, s.gradeOn(ctx, s.prepare(ctx, own, sub, nil, s.scratch)))
 	}
 	if submitted.Harness != grade.Harness {
@@ -326,11 +328,19 @@ func (s *submission) gradeOn(ctx context.Context, p *prepared) *marks.Grade {
 func (g *Grading) score(p *prepared, results marks.Results) *marks.Grade {
 	var rejection *marks.Rejection
 	errors.As(p.err, &rejection)
-	if p.sharesStandalone() && p.err == nil {
-		results = withStandalone(g.Lab, results, p.own.results)
+	var onlyRerun []string
+	if p.sharesResults() && p.err == nil {
+		rerun := p.task.lab()
+		results = withFirstResults(g.Lab, rerun, results, p.own.results)
+		if len(rerun.Parts) < len(g.Lab.WithoutStandalone().Parts) {
+			for _, part := range rerun.Parts {
+				onlyRerun = append(onlyRerun, part.Name)
+			}
+		}
 	}
 	grade := marks.Score(g.Lab, p.sub.Submitted(), g.Plan, p.warnings, results, rejection)
 	grade.Sandbox = sandbox.InWords(g.Course.Sandbox)
+	grade.OnlyRerun = onlyRerun
 	grade.Harness = g.Course.Harness
 	grade.Go = p.version
 	grade.Code = make(map[string][]byte)
@@ -360,14 +370,14 @@ func (g *Grading) score(p *prepared, results marks.Results) *marks.Grade {
 	return grade
 }
 
-// withStandalone returns a copy of the results on the reference, with those of the standalone parts taken from own.
-func withStandalone(lab *marks.Lab, onReference, own marks.Results) marks.Results {
+// withFirstResults returns the results of a second round, together with the first results of the parts that it omitted.
+func withFirstResults(lab, rerun *marks.Lab, second, first marks.Results) marks.Results {
 	all := make(marks.Results)
-	maps.Copy(all, onReference)
+	maps.Copy(all, second)
 	for _, part := range lab.Parts {
-		if part.Standalone {
+		if !slices.Contains(rerun.PartNames(), part.Name) {
 			for _, test := range part.Tests {
-				all[test.Name] = own[test.Name]
+				all[test.Name] = first[test.Name]
 			}
 		}
 	}

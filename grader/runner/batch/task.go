@@ -1,6 +1,7 @@
 package batch
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -52,8 +53,8 @@ func (g *Grading) task(sources string, p *prepared, lab *marks.Lab) *Task {
 	for _, lab := range g.Course.LabsOf(g.Lab) {
 		t.Labs = append(t.Labs, *lab)
 	}
-	if p.sharesStandalone() {
-		t.Labs[0] = *g.Lab.WithoutStandalone()
+	if p.sharesResults() {
+		t.Labs[0] = *cmp.Or(p.own.second, g.Lab.WithoutStandalone())
 	}
 	t.Unwritten, _ = g.Course.Unwritten(p.sub, g.Lab) // [Grading.score] reports the error
 	t.Key = keyOf(t.Suite, t.Runs, t.All, t.Salt, t.Labs)
