@@ -141,7 +141,7 @@ func TestPointsOfThePartsStay(t *testing.T) {
 		"2A": 25, "2B": 30, "2C": 20, "2D": 25,
 		"3A": 25, "3B": 23, "3C": 22, "3D": 26, "3E": 9, "3K": 13,
 		"4A": 25, "4B": 38, "4C": 21, "4D": 19, "4E": 25, "4P": 16,
-		"5A": 48, "5B": 14, "5C": 15, "5D": 14, "5E": 19, "5T": 24,
+		"5A": 48, "5B": 14, "5C": 15, "5D": 14, "5E": 19, "5T": 24, "5R": 40,
 	}
 	for _, lab := range labs {
 		for _, part := range lab.Parts {
@@ -221,8 +221,11 @@ func TestMixOfTheTable(t *testing.T) {
 				require.Equal(t, test.RealTime && run == runs-1, config.RealTime, test.Name)
 			}
 			want := 1
-			if test.RealTime {
+			switch {
+			case test.RealTime:
 				want = 3
+			case !labcourse.Find(lab.Dir).SeeksRaces(test.Name):
+				want = 0
 			}
 			require.Equal(t, want, races, test.Name)
 		}

@@ -5,8 +5,9 @@
 // until a server has executed it. Each command is executed only once, and to the clients
 // the service behaves like a single server.
 //
-// The lab has six parts: the service (5A), snapshots (5B), reads without a log entry (5C),
-// replacing servers (5D), keys in several groups (5E) and transactions across shards (5T). The
-// last one has its own [TxnServer] and [TxnClerk], and doesn't use Raft. You may add fields,
+// The service has five parts: its core (5A), snapshots (5B), reads without a log entry (5C),
+// replacing servers (5D) and keys in several groups (5E). Two more parts are about transactions
+// across shards. 5T has its own [TxnServer] and [TxnClerk], and doesn't use Raft. In 5R, a
+// [GroupServer] and a [GroupClerk] run them on replicated shards that move. You may add fields,
 // functions and files.
 package kvraft

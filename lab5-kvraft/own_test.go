@@ -39,3 +39,14 @@ func TestOwnShardRestarts5T(t *testing.T) {
 		c.Settle()   // the faults are over, so both calls must return
 	})
 }
+
+// Shard b moves to group 2 during a transaction, while the leader of its old group is deposed.
+func TestOwnShardMoves5R(t *testing.T) {
+	runGroupTxns(t, txntest.Setup{Clients: 2, Link: txntest.Uneven}, func(c *txntest.Groups) {
+		c.Begin(4, "a1* b1*") // scripts number their clients from 4
+		c.SleepUpTo(200 * ms)
+		c.Depose(1) // the numbers 0 to 3 are the groups
+		c.BeginMove(5, 1, 2)
+		c.Settle() // the faults are over, so both calls must return
+	})
+}

@@ -11,7 +11,9 @@ import (
 
 // Every request arrives again half a minute later, so whole conversations are repeated in their original order. The
 // copies must neither repeat a transaction nor leave a key blocked.
-func TestEcho5T(t *testing.T) {
+func TestEcho5T(t *testing.T) { echoTxns(t) }
+
+func echoTxns(t *testing.T) {
 	echo := labrpc.Link{Delay: txntest.Steady.Delay, Duplicate: 1, ReorderBy: labrpc.Fixed(30 * time.Second)}
 	runTxns(t, txntest.Setup{Clients: 2, Link: echo}, func(c *txntest.Cluster) {
 		c.Weather(txntest.Storm{Calls: 50, Think: 3 * time.Second, Delay: 31 * time.Second})
@@ -28,7 +30,9 @@ func beginRivalTxns(c *txntest.Cluster) []*txntest.Call {
 
 // A client crashes after its first request, the next time after its second, and so on. While it stays down, other
 // clients must be able to use its keys, and they must see all of its writes or none.
-func TestClientCrashes5T(t *testing.T) {
+func TestClientCrashes5T(t *testing.T) { crashClientDuringTxns(t) }
+
+func crashClientDuringTxns(t *testing.T) {
 	runTxns(t, txntest.Setup{Clients: 4, Link: txntest.Uneven}, func(c *txntest.Cluster) {
 		c.Sweep(interruptedTxn, 4, txntest.AfterRequest, func() {
 			c.Sleep(5 * txntest.Hop)
@@ -72,6 +76,48 @@ func TestCutOff5T(t *testing.T) {
 				c.Audit()
 			}
 		}
+	})
+}
+
+// At each moment of a transaction, its client's requests to one shard are lost for 5 s. The shards still reach each
+// other, and may give up on the client. If they do, its late requests must not commit the transaction after all.
+func TestOneLinkFails5T(t *testing.T) {
+	runTxns(t, txntest.Setup{Clients: 4}, func(c *txntest.Cluster) {
+		for shard := range labrpc.NodeID(3) {
+			failLinkDuringTxns(c, 12, 4, shard, func() {})
+		}
+	})
+}
+
+// At each moment of a transaction, the link between its client and one shard fails in one direction. That shard
+// restarts just before the link works again. It must still know whether it has aborted or committed the transaction.
+func TestOutcomeSurvives5T(t *testing.T) {
+	runTxns(t, txntest.Setup{Clients: 4}, func(c *txntest.Cluster) { restartBehindFailedLinks(c, 12) })
+}
+
+func restartBehindFailedLinks(c *txntest.Cluster, moments int) {
+	for shard := range labrpc.NodeID(3) {
+		failLinkDuringTxns(c, moments, 4, shard, func() { c.Restart(shard) })
+		failLinkDuringTxns(c, moments, shard, 4, func() { c.Restart(shard) })
+	}
+}
+
+// failLinkDuringTxns lets a link between client 4 and a shard fail for 5 s, at some moments of a transaction. Other
+// clients want the transaction's keys on the other shards. It calls beforeRepair at the end of each failure.
+func failLinkDuringTxns(c *txntest.Cluster, moments int, from, to labrpc.NodeID, beforeRepair func()) {
+	c.Interrupt(moments, func() *txntest.Call { return c.Begin(4, interruptedTxn) }, func() {
+		c.SetLink(from, to, labrpc.Link{Loss: 1})
+		c.Sleep(time.Second)
+		for i, key := range []string{"a1", "b1", "c1"} {
+			if txnapi.ServerOf(key) != min(from, to) {
+				c.Begin(c.Clients()[1+i], key+"*")
+			}
+		}
+		c.Sleep(4 * time.Second)
+		beforeRepair()
+		c.SetLinks(txntest.Steady)
+		c.Settle()
+		c.Audit()
 	})
 }
 

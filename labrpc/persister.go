@@ -13,6 +13,8 @@ type Persister struct {
 	disk *disk
 	net  *Network     // nil for a disk made by MakePersister
 	inc  *incarnation // nil if a test uses the disk
+
+	insteadOfSave func() // nil unless the disk comes from [WithoutSave]
 }
 
 // MakePersister returns an empty disk that belongs to no node.
@@ -27,9 +29,22 @@ func (n *Network) Disk(id NodeID) *Persister {
 	return &Persister{disk: d, net: n}
 }
 
+// WithoutSave returns an Env of the same node that can only read its disk, for a service whose Raft owns the disk. Its
+// Save calls instead, and saves nothing.
+func WithoutSave(e *Env, instead func()) *Env {
+	view := e.Section(0, e.count)
+	view.disk = new(*e.disk)
+	view.disk.insteadOfSave = instead
+	return view
+}
+
 // Save replaces the state and the snapshot, both or neither. The caller may change
 // the slices afterwards. A Save after a crash of the node has no effect.
 func (p *Persister) Save(state, snapshot []byte) {
+	if p.insteadOfSave != nil {
+		p.insteadOfSave()
+		return
+	}
 	reads(state)
 	reads(snapshot)
 	last, _, _ := p.disk.read()

@@ -30,6 +30,12 @@ var costTables = []struct {
 		variants: map[string]string{"wound-wait": "", "optimistic": "txn-optimistic", "timestamp order": "txn-timestamp-order"},
 		exact:    12,
 	},
+	{
+		lab:      "lab5-kvraft",
+		test:     "TestCosts5R",
+		variants: map[string]string{"ordered queues": "", "wound-wait": "group-wound-wait"},
+		exact:    12,
+	},
 }
 
 // Students compare their design with the rows in a harness's table, so each of our designs must measure as its own row says.
@@ -40,7 +46,7 @@ func TestCostlyTheCostTableIsTrue(t *testing.T) {
 		lab, err := marks.FindLab(course.Labs, tc.lab)
 		require.NoError(t, err)
 		for design, variant := range tc.variants {
-			t.Run(tc.lab+"/"+design, func(t *testing.T) {
+			t.Run(tc.test+"/"+design, func(t *testing.T) {
 				table := costTableOf(t, course, lab, tc.test, variant)
 				require.NotNil(t, table)
 				text := strings.Join(table.Lines(), "\n")

@@ -14,8 +14,9 @@ import (
 // A separation knows which of a lab's parts share no code with any other part, such as 5T. A variant that changes only
 // other code would just repeat the reference's runs of their tests.
 //
-// Such a part is standalone, builds on no part, and has a stub file to itself. In a solution, the names of its files
-// begin like that file's name: txn.go, txn_node.go.
+// Such a part builds on no part of its lab, and has a stub file to itself. In a solution, the names of its files begin
+// like that file's name: txn.go, txn_node.go. If it uses an earlier lab, as 5R does, that lab's variants don't count,
+// because they would take too long.
 type separation struct {
 	parts  []string          // all parts of the lab
 	prefix map[string]string // by separate part: how the names of its files begin
@@ -35,7 +36,7 @@ func separationOf(c *runner.Course, lab *marks.Lab) (separation, error) {
 				files, marked = append(files, name), append(marked, parts...)
 			}
 		}
-		if part.Standalone && len(part.On) == 0 && len(marked) == 1 {
+		if (part.Standalone && len(part.On) == 0 || part.OwnRound) && len(marked) == 1 {
 			s.prefix[part.Name] = strings.TrimSuffix(files[0], ".go")
 		}
 	}

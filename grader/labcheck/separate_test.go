@@ -32,6 +32,7 @@ func TestOnlyVariantsOfASeparatePartRunItsTests(t *testing.T) {
 		"lab4-raft/raft.go": service,
 		"txn_node.go":       {"5T"},
 		"txn_new.go":        {"5T"},
+		"group_state.go":    {"5R"},
 	} {
 		edited := maps.Clone(variety.reference)
 		edited[file] = []byte("changed")

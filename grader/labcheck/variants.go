@@ -33,8 +33,8 @@ import (
 // choice is not combined.
 //
 // A variant may also be a whole program that implements some parts of the lab. It uses no file of the
-// reference, and must pass the tests of these parts. If the lab builds on another one, it also names
-// a variant of that lab, whose files it uses:
+// reference, and must pass the tests of these parts. If the lab builds on another one, it uses that
+// lab's reference, or the variant that it names:
 //
 //	parts: 5A 5B
 //	on: one-event-loop
@@ -226,6 +226,10 @@ func (v *Variety) combination(variants ...*Variant) (Combination, error) {
 	c := Combination{Variants: variants, Files: v.reference}
 	if len(variants) == 1 && len(variants[0].Parts) > 0 {
 		c.Files, c.Parts = variants[0].Files, variants[0].Parts
+		if variants[0].Head["on"] == "" {
+			c.Files = recipe.OfEarlierLabs(v.reference)
+			maps.Copy(c.Files, variants[0].Files)
+		}
 		return c, nil
 	}
 	for _, variant := range variants {

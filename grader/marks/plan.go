@@ -45,7 +45,7 @@ func (s RunConfig) Plain() RunConfig { return RunConfig{Seed: s.Seed, Processors
 func (p Plan) Config(lab *Lab, test Test, run int) RunConfig {
 	runs := p.RunsOf(test)
 	config := RunConfig{Seed: seedOf(p.Salt, lab.Dir, test.Name, run), Processors: 1}
-	if lab.Mix.isRace(test, run, runs) {
+	if lab.Mix.isRace(test, run, runs) && lab.seeksRaces(test) {
 		config.Race = true
 		config.Processors = course.Processors(true)
 		config.RealTime = test.RealTime && run > 0 && run == runs-1

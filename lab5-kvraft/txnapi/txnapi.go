@@ -1,4 +1,4 @@
-// Package txnapi defines the transactions of part 5T. It defines no messages, because you design those yourself.
+// Package txnapi defines the transactions of parts 5T and 5R. It defines no messages, because you design those yourself.
 //
 //	t := txnapi.Txn{Name: "T3", Keys: []string{"a1", "b1"}, Writes: []string{"a1"}}
 //	written := t.Run(read) // read has the values of a1 and b1, and written has the new value of a1
@@ -11,7 +11,7 @@ import (
 	"distlabs/labrpc"
 )
 
-// Shards is the number of shards. Their servers are the nodes 0 to Shards-1, and all other nodes are clients.
+// Shards is the number of shards. In part 5T, their servers are the nodes 0 to Shards-1, and all other nodes are clients.
 const Shards = 4
 
 // ServerOf returns the server that stores a key: "a1" is on node 0, "b1" on node 1, and so on.

@@ -1,4 +1,4 @@
-// Package txntest runs the servers and clerks of part 5T on a simulated network. It knows none of their messages, so it
+// Package txntest runs the servers and clerks of parts 5T and 5R on a simulated network. It knows none of their messages, so it
 // checks every rule from outside: from the results of calls, the time that they take, and the disks' sizes.
 //
 // [Run] starts a [Cluster] and a script that acts on it. A script writes a transaction as a list of keys, with a star
@@ -8,6 +8,9 @@
 //	c.Restart(1)                  // shard b crashes and restarts
 //	c.Do(5, "b1* a1")             // client 5 runs a transaction to its end
 //	c.Await(first)
+//
+// [RunGroups] runs the same scripts for part 5R, where the numbers 0 to 3 stand for groups. Its [Groups] can also move
+// shards, and crash or depose leaders.
 //
 // The rules are in rules.go, and every failure names one of them. history.go decides whether the results are strictly
 // serializable. The files cause_*.go only describe failures that have been decided.

@@ -59,7 +59,7 @@ func (c *Cluster) ruleDespiteFaults(call *Call) string {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	isAway := func(id labrpc.NodeID) bool { return c.nodes[id].isDown || c.nodes[id].isCut }
-	if isAway(call.node) || !slices.ContainsFunc([]labrpc.NodeID{0, 1, 2, 3}, isAway) {
+	if isAway(call.node) || !slices.ContainsFunc(Sites(), isAway) {
 		return ""
 	}
 	related := []*Call{call}
@@ -68,7 +68,7 @@ func (c *Cluster) ruleDespiteFaults(call *Call) string {
 			return ""
 		}
 		for _, other := range c.calls {
-			if (other.node == related[i].node || shareKey(other, related[i])) && !slices.Contains(related, other) {
+			if (other.node == related[i].node || conflict(other, related[i])) && !slices.Contains(related, other) {
 				related = append(related, other)
 			}
 		}

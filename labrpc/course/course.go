@@ -47,6 +47,10 @@ type Stubs struct {
 
 	// AddedLater is true if the lab was released without this part. Reports that don't list their lab's parts lack it.
 	AddedLater bool
+
+	// RaceTests lists the tests that "lab test" and the grader also run under the race detector, if the part is too slow
+	// for all of them. nil means all.
+	RaceTests []string
 }
 
 // special holds a row for each lab that sets any field besides Dir. The instructors' table of labs, which students do
@@ -94,9 +98,10 @@ var special = []Lab{{
 		{Part: "4P", Names: []string{"Acceptor", "Proposer"}},
 	},
 }, {
-	Dir:  "lab5-kvraft",
-	On:   []string{"lab4-raft"},
-	Live: []string{"5T"},
+	Dir:      "lab5-kvraft",
+	On:       []string{"lab4-raft"},
+	Searched: []string{"5A", "5B", "5C", "5D", "5E", "5T"}, // nearly all steps of 5R's schedules would be Raft's
+	Live:     []string{"5T"},
 	Stubs: []Stubs{
 		{Part: "5A", Names: []string{"KV.Do"}},
 		{Part: "5B", Calls: "MaxState Snapshot ReadSnapshot"},
@@ -105,6 +110,11 @@ var special = []Lab{{
 		{Part: "5E", Names: []string{"ShardClerk"}, Calls: "Sharded ShardOf"},
 		{Part: "5T", Names: []string{"TxnServer", "TxnClerk"}, Standalone: true,
 			Designed: true, API: "txnapi", AddedLater: true},
+		{Part: "5R", Names: []string{"GroupServer", "GroupClerk"}, Designed: true, API: "txnapi", AddedLater: true,
+			RaceTests: []string{
+				"TestClientCrashes5R", "TestLostServers5R", "TestStaleLeader5R", "TestCatchingUp5R", "TestCrossingMoves5R",
+				"TestMovePastStaleLeaders5R", "TestMovesUnderLoad5R", "TestEverythingMoves5R", "TestFurtherEverythingMoves5R",
+			}},
 	},
 }}
 
@@ -121,6 +131,13 @@ func Find(dir string) Lab {
 // IsStandalone reports whether a test belongs to a part that doesn't use the labs that l builds on.
 func (l Lab) IsStandalone(test string) bool {
 	return slices.ContainsFunc(l.Stubs, func(s Stubs) bool { return s.Standalone && s.Part == PartOf(l.Dir, test) })
+}
+
+// SeeksRaces reports whether a test also runs under the race detector by default. See [Stubs.RaceTests].
+func (l Lab) SeeksRaces(test string) bool {
+	return !slices.ContainsFunc(l.Stubs, func(s Stubs) bool {
+		return s.RaceTests != nil && s.Part == PartOf(l.Dir, test) && !slices.Contains(s.RaceTests, test)
+	})
 }
 
 // WasAddedLater returns [Stubs.AddedLater] of a part.

@@ -9,7 +9,7 @@ package lint
 var harnessOnly = map[string][]string{
 	"distlabs/labgob": {"Listen", "ListenForErrors"},
 	"distlabs/labrpc": {
-		"MakeNetwork", "Network", "New", "SetHost", // the network
+		"MakeNetwork", "Network", "New", "SetHost", "WithoutSave", // the network
 		"Held", "Inspected", "MayPause", "Received", "SetPauser", // the pauses
 		"Wrote", "WroteAbove", // the history of fields
 		"CountLocks", "IsAnyLocked", "Unobserved", // reading the nodes

@@ -49,6 +49,7 @@ var (
 	runGroups     func(t *testing.T, groups int, o options, body func(*cluster))
 	onGroups      func(t *testing.T, maxState int, body func(*stage))
 	runTxns       func(*testing.T, txntest.Setup, func(*txntest.Cluster))
+	runGroupTxns  func(*testing.T, txntest.Setup, func(*txntest.Groups))
 
 	proposeInOrder func(*stage, []kvapi.Command) ([]*kvtest.Client, []*kvtest.Asked)
 )

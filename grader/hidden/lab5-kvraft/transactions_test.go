@@ -73,3 +73,32 @@ func TestRandomSchedules5T(t *testing.T) {
 		runTxns(t, txntest.Setup{Clients: 3, Link: txntest.Uneven}, func(c *txntest.Cluster) { c.Do(4, "a1* b1* c1") })
 	})
 }
+
+// Four clients run conflicting transactions in two or three groups. No message is lost, but some links take 2 ms and
+// others up to 150 ms, so the groups hear of the transactions in different orders.
+func TestSlowLinks5R(t *testing.T) { TestSlowLinks5T(t) }
+
+// Leaders crash or are deposed, groups restart or are cut off, and clients restart, while the network loses, duplicates
+// and delays messages. The results must be strictly serializable, and all calls must return once the faults have ended.
+func TestEverything5R(t *testing.T) {
+	runTxns(t, txntest.Setup{Clients: 5, Link: txntest.Bad, MaxLog: 1000}, func(c *txntest.Cluster) {
+		c.Weather(txntest.Storm{Calls: 80, Think: 100 * ms, Delay: txntest.BadDelay, Restarts: true})
+	})
+}
+
+// Shards keep moving, and a copy of every request arrives up to half a minute later. A copy must neither move a shard
+// again nor bring an old version of it back.
+func TestOldMoves5R(t *testing.T) {
+	copies := labrpc.Link{Delay: txntest.Uneven.Delay, Duplicate: 1, ReorderBy: labrpc.Uniform(0, 30*time.Second)}
+	runTxns(t, txntest.Setup{Clients: 3, Link: copies}, func(c *txntest.Cluster) {
+		c.Weather(txntest.Storm{Calls: 50, Think: 2 * time.Second, Delay: 31 * time.Second, Moves: time.Second})
+	})
+}
+
+// Shards keep moving while leaders, groups and clients fail, and the network loses, duplicates and delays messages. The
+// results must be strictly serializable, and all calls must return once the faults have ended.
+func TestEverythingMoves5R(t *testing.T) {
+	runTxns(t, txntest.Setup{Clients: 5, Link: txntest.Bad, MaxLog: 1000}, func(c *txntest.Cluster) {
+		c.Weather(txntest.Storm{Calls: 80, Think: 100 * ms, Delay: txntest.BadDelay, Restarts: true, Moves: 500 * ms})
+	})
+}

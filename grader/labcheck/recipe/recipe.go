@@ -115,7 +115,8 @@ func ReadOnVariant(path string, known ...string) (*Recipe, error) {
 	if err != nil || r.Head["base"] == "" {
 		return r, err
 	}
-	r.Base, err = Read(filepath.Join(filepath.Dir(path), "..", "variants", r.Head["base"]+".variant"), "choice", "not-with")
+	base := filepath.Join(filepath.Dir(path), "..", "variants", r.Head["base"]+".variant")
+	r.Base, err = Read(base, "choice", "not-with", "parts")
 	if err != nil {
 		return nil, fmt.Errorf("%s: base: %w", r.Name, err)
 	}
@@ -149,7 +150,17 @@ func (r *Recipe) ApplyBase(reference map[string][]byte) (map[string][]byte, erro
 	if r.Base == nil {
 		return reference, nil
 	}
+	if r.Base.Head["parts"] != "" { // a whole program
+		reference = OfEarlierLabs(reference)
+	}
 	return r.Base.Apply(reference)
+}
+
+// OfEarlierLabs returns the files of a solution that belong to the labs that its lab builds on.
+func OfEarlierLabs(solution map[string][]byte) map[string][]byte {
+	files := maps.Clone(solution)
+	maps.DeleteFunc(files, func(name string, _ []byte) bool { return !strings.Contains(name, "/") })
+	return files
 }
 
 // ByBase groups recipes by the program that they edit, because only the edits of one program can share a binary.

@@ -113,6 +113,10 @@ func (t *testCommand) findRaces(ctx context.Context) error {
 		return err
 	}
 	tests := slices.Concat(t.first, t.further)
+	isSpared := func(test string) bool { return !course.Find(t.lab.Name).SeeksRaces(test) }
+	if some := slices.DeleteFunc(slices.Clone(tests), isSpared); len(some) > 0 { // otherwise they were chosen by name
+		tests = some
+	}
 	bar := t.term.Bar(len(tests))
 	var slow, failed int
 	var raced []*run.Outcome

@@ -1,4 +1,4 @@
-package kvtest
+package deliveries
 
 import (
 	"testing"
@@ -8,10 +8,12 @@ import (
 	"distlabs/lab4-raft/raftapi"
 )
 
+func asText(m *raftapi.ApplyMsg) (any, string) { return m.Command, m.Command.(string) }
+
 func TestDeliveriesAreCompared(t *testing.T) {
 	type messages = []raftapi.ApplyMsg
 	put := func(index raftapi.Index, value string) raftapi.ApplyMsg {
-		return raftapi.ApplyMsg{CommandValid: true, CommandIndex: index, Command: Put("x", value)}
+		return raftapi.ApplyMsg{CommandValid: true, CommandIndex: index, Command: value}
 	}
 	snapshot := func(index raftapi.Index) raftapi.ApplyMsg {
 		return raftapi.ApplyMsg{SnapshotValid: true, SnapshotIndex: index}
@@ -34,15 +36,15 @@ func TestDeliveriesAreCompared(t *testing.T) {
 		{name: "an old snapshot", second: messages{log[2], snapshot(3)}, want: "index 3"},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
-			d := newDeliveries()
+			d := newComparison(asText)
 			first, second := d.start("server 0", 0), d.start("server 1", tc.service)
 			for _, m := range log {
-				require.Empty(t, d.add(first, m))
+				require.Empty(t, d.add(first, &m))
 			}
 			wrong := ""
 			for _, m := range tc.second {
 				require.Empty(t, wrong)
-				wrong = d.add(second, m)
+				wrong = d.add(second, &m)
 			}
 			require.Equal(t, tc.want == "", wrong == "", wrong)
 			require.Contains(t, wrong, tc.want)
@@ -51,10 +53,10 @@ func TestDeliveriesAreCompared(t *testing.T) {
 }
 
 func TestDeliveriesOfAnOldIncarnationAreIgnored(t *testing.T) {
-	d := newDeliveries()
-	m := raftapi.ApplyMsg{CommandValid: true, CommandIndex: 1, Command: Put("x", "a")}
+	d := newComparison(asText)
+	m := raftapi.ApplyMsg{CommandValid: true, CommandIndex: 1, Command: "a"}
 	old := d.start("server 0", 0)
-	require.Empty(t, d.add(old, m))
-	require.Empty(t, d.add(d.start("server 0", 0), m), "a new incarnation receives the log again")
-	require.Empty(t, d.add(old, m))
+	require.Empty(t, d.add(old, &m))
+	require.Empty(t, d.add(d.start("server 0", 0), &m), "a new incarnation receives the log again")
+	require.Empty(t, d.add(old, &m))
 }
