@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"encoding/csv"
+	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
@@ -20,25 +21,30 @@ import (
 // If no sheet has a marked part's column, the report's folder gets a sheet to fill in, and later gradings read it.
 
 // findOwnSheet adds the report's own sheet to the sheets of marks, if it is needed and exists.
-func (gr *Grading) findOwnSheet() {
+func (gr *Grading) findOwnSheet() error {
 	if gr.Out == "" || gr.Regrades != "" || gr.Sample || gr.Lab.Marked == nil {
-		return
+		return nil
 	}
 	own := filepath.Join(gr.Out, report.SheetFile(gr.Lab))
 	others := slices.DeleteFunc(slices.Clone(gr.Marks), func(file string) bool { return disk.Same(file, own) })
 	sheets, err := marksheet.Open(others)
 	if err != nil {
-		return // reading the marks reports it
+		return nil // reading the marks reports it
 	}
 	for _, part := range gr.Lab.Marked {
 		if column, err := sheets.Column(part.Name, part.Worth, gr.Class.Teams()); err == nil && column.Files == nil {
 			gr.ownSheet, gr.ownParts = own, append(gr.ownParts, part)
 		}
 	}
-	if gr.ownSheet != "" && disk.Exists(own) {
-		gr.Marks = append(others, own)
-		gr.givenOptions.Marks = gr.Marks
+	if gr.ownSheet == "" || !disk.Exists(own) {
+		return nil
 	}
+	if gr.previous.succession == newTerm && len(others) == len(gr.Marks) { // a student may be taking the course again
+		return fmt.Errorf("%s is from an earlier term: move it elsewhere, or pass it with -marks", own)
+	}
+	gr.Marks = append(others, own)
+	gr.givenOptions.Marks = gr.Marks
+	return nil
 }
 
 // writeOwnSheet writes the sheet with a row for each submission, unless the staff have entered anything in it.

@@ -15,7 +15,9 @@ import (
 
 // readMarks gives the submissions their marks, and notes the marks of students without one.
 func (gr *Grading) readMarks() error {
-	gr.findOwnSheet()
+	if err := gr.findOwnSheet(); err != nil {
+		return err
+	}
 	gradebook, err := gr.Class.ReadMarks(gr.Marks)
 	if err == nil && gradebook != "" {
 		err = gr.checkCanvasColumn(gradebook)

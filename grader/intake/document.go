@@ -66,7 +66,9 @@ func (h Source) readDocument(box sandbox.Sandbox) (*Submission, error) {
 	}
 	// As with code, a clone's own files count if they differ from its last commit.
 	own := &Submission{Student: h.Student, Commit: commit}
-	if tree, dirErr := openDir(h.home(), newTree(1)); dirErr != nil || h.Wanted.take(tree, own) != nil || len(own.Files) == 0 {
+	tree = newTree(1)
+	tree.git = gitDir(h.home())
+	if _, dirErr := openDir(h.home(), tree); dirErr != nil || h.Wanted.take(tree, own) != nil || len(own.Files) == 0 {
 		return sub, err
 	}
 	if err != nil {
@@ -129,13 +131,14 @@ func (w *Wanted) take(t *Tree, sub *Submission) error {
 		d.Files, sub.Files[name], sub.Paths[name] = append(d.Files, read), text, f.name
 	}
 	for _, f := range all {
-		isShown := func(other marks.DocumentFile) bool { return other.Path == f.name }
 		if kindOfDocument(f.name) != marks.Image || len(d.Images) == maxImages || !mentions(d.Files, f.name) {
 			continue
 		}
-		if read, _, err := r.read(f); err == nil { // the text is worth showing without it
+		if i := slices.IndexFunc(d.Others, func(other marks.DocumentFile) bool { return other.Path == f.name }); i >= 0 {
+			d.Images = append(d.Images, d.Others[i])
+			d.Others = slices.Delete(d.Others, i, i+1)
+		} else if read, _, err := r.read(f); err == nil { // the text is worth showing without it
 			d.Images = append(d.Images, read)
-			d.Others = slices.DeleteFunc(d.Others, isShown)
 		}
 	}
 	return nil

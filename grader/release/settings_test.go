@@ -165,10 +165,11 @@ free_days: 5
 free_days_per_deadline: 2
 marked: {exam: {points: 80, weight: 1}}
 labs:
-  lab1-toy: {weight: 3, deadline: 2030-01-31 12:00, parts: {1A: 60, 1B: 30}, marked: {style: 10}}
+  lab1-toy: {weight: 3, deadline: 2030-01-31 12:00, parts: {1A: 60, 1B: 30}, marked: {style: {points: 10, file: NOTES.md}}}
 `), Options{})
 	require.NoError(t, r.Check())
 	readme := string(r.Files["README.md"])
+	require.Contains(t, readme, "For style, write the file `lab1-toy/NOTES.md`")
 	require.Contains(t, readme, ", style (marked by the staff) | 100 | 75 % |\n| exam | marked by the staff | 80 | 25 % |")
 	require.Contains(t, readme, "| 1A, 1B, style | 100 points |")
 	require.Regexp(t, "5 free late days.* 2 at", readme)

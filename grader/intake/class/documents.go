@@ -28,6 +28,9 @@ type document struct {
 	isUnmarked bool // it is missing, and earns 0 without a mark
 }
 
+// documentPrefix tells the digest of a document from that of code.
+const documentPrefix = "document "
+
 // readDocuments reads the version that counts for each marked part that names a file.
 func (e *Entry) readDocuments() {
 	c := e.class
@@ -51,7 +54,7 @@ func (e *Entry) readDocuments() {
 		if err != nil {
 			d.Problem = err.Error()
 		} else {
-			d.Document, d.files = sub.Document, sub.Digest()
+			d.Document, d.files = sub.Document, documentPrefix+sub.Digest()
 		}
 		d.At = own.inspected().At
 		if r := own.Repository; r != nil {

@@ -52,13 +52,18 @@ func (c *Class) ReadMarks(files []string) (gradebook string, err error) {
 // aboutPendingMarks returns a line for each unclear mark, and for each part that lacks some.
 func (c *Class) aboutPendingMarks() (lines []string) {
 	for i, part := range c.Lab.Marked {
-		var unmarked []string
+		var unmarked, missing []string
 		for _, e := range c.Entries {
 			if m := e.marks[i]; m.Problem != "" {
 				lines = append(lines, fmt.Sprintf("%s: the mark for %s is unclear (%s)", e.Source.Student, part.Name, m.Problem))
 			} else if m.IsPending {
 				unmarked = append(unmarked, e.Source.Student)
+			} else if e.documents[part.Name].isUnmarked {
+				missing = append(missing, e.Source.Student)
 			}
+		}
+		if missing != nil {
+			lines = append(lines, fmt.Sprintf("no %s or other document, so %s earns 0: %s", part.File, part.Name, strings.Join(missing, "; ")))
 		}
 		if len(unmarked) > 0 && len(unmarked) == len(c.Entries) {
 			lines = append(lines, fmt.Sprintf("nobody has a mark for %s yet, so the grades will wait until you enter the marks", part.Name))
@@ -79,6 +84,9 @@ func (e *Entry) withMarkedFiles(facts Facts) Facts {
 		now, was := Marked{Files: facts.Files}, facts.Marked[m.Name]
 		if hasFile {
 			now.Files = d.files
+		}
+		if strings.HasPrefix(was.Files, documentPrefix) != hasFile { // the part has gained or lost its file
+			was = Marked{}
 		}
 		if !m.IsPending && !d.isUnmarked {
 			comment := strings.Join(strings.Fields(m.Comment), " ") // other line breaks don't make a new mark
