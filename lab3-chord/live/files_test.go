@@ -3,7 +3,10 @@ package main
 import (
 	"crypto/sha1"
 	"errors"
+	"maps"
 	"os"
+	"slices"
+	"strconv"
 	"testing"
 	"time"
 
@@ -87,6 +90,21 @@ func (s *shelf) Put(key, value string) error {
 func (s *shelf) Get(key string) (value string, found bool, err error) {
 	value, found = s.files[key]
 	return value, found, nil
+}
+
+func (s *shelf) State() chordapi.RingState {
+	return chordapi.RingState{Keys: slices.Sorted(maps.Keys(s.files))}
+}
+
+// The page names only some files, but the cluster needs all of them to tell which ones are lost.
+func TestANodeReportsAllItsFiles(t *testing.T) {
+	s := &shelf{files: make(map[string]string)}
+	for i := range maxKeys + 1 {
+		s.files[strconv.Itoa(i)] = ""
+	}
+	d := (&Files{node: s}).describe()
+	require.Len(t, d.Files, maxKeys+1)
+	require.Len(t, d.Page.(state).Keys, maxKeys)
 }
 
 // A repeated request is executed only once, and the latest lookups are kept.

@@ -165,7 +165,7 @@ func (f *Files) describe() control.Description {
 	s.Fingers = slices.Compact(slices.Sorted(slices.Values(machines(r.Fingers))))
 	return control.Description{
 		Ready: len(s.Successors) > 0,
-		Files: s.Keys,
+		Files: r.Keys, // all of them, or those that move to a full node would seem lost
 		Page:  s,
 		Columns: []control.Value{
 			{Name: "successors", Text: strings.Trim(fmt.Sprint(s.Successors), "[]")},

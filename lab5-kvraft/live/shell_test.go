@@ -46,6 +46,8 @@ func TestWhyThereIsNoAnswer(t *testing.T) {
 	leader := control.Node{Here: true, Up: true, State: control.State{Term: 4, Leader: true}}
 	paused := control.Node{Here: true, Up: true, Paused: true}
 	down, remote := control.Node{Here: true}, control.Node{}
+	oneOfTwo := up
+	oneOfTwo.Measured = &control.Measured{Saved: &control.Saved{Servers: []int{1, 2}, Log: new(control.Log)}}
 	for _, c := range []struct {
 		nodes []control.Node
 		sides [][]int
@@ -55,6 +57,11 @@ func TestWhyThereIsNoAnswer(t *testing.T) {
 			nodes: []control.Node{down, up, paused},
 			want: "node 0 is down; node 2 is paused; " +
 				"there is no majority (2 of 3 nodes needed, 1 running and connected)",
+		},
+		{
+			nodes: []control.Node{up, down, oneOfTwo},
+			want: "node 1 is down; " +
+				"there is no majority of the service's members {1, 2} (2 of 2 nodes needed, 1 running and connected)",
 		},
 		{
 			nodes: []control.Node{up, up, remote},

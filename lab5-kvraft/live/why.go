@@ -30,7 +30,7 @@ func needsAll(c *cluster.Client) needs {
 
 // why returns why a command gets no answer.
 func why(c *cluster.Client, n needs) string {
-	s, err := c.Control.Status()
+	s, err := c.Control.MeasuredStatus()
 	if errors.Is(err, control.ErrSilent) {
 		return err.Error()
 	}
@@ -76,8 +76,10 @@ func reason(s control.Status, n needs, reach func(node int) error) string {
 func state(s control.Status, service control.Service, reach func(node int) error) (text string, leads bool) {
 	var causes []string
 	works := make(map[int]bool)
+	members, former := s.Members(service)
 	for _, i := range service.Nodes {
 		switch n := s.Nodes[i]; {
+		case !slices.Contains(members, i) && !slices.Contains(former, i): // the service doesn't need it
 		case n.Here && !n.Up:
 			causes = append(causes, n.Name+" is down")
 		case n.Paused:
@@ -89,30 +91,18 @@ func state(s control.Status, service control.Service, reach func(node int) error
 			}
 		}
 	}
-	sides := s.Groups
-	if len(sides) == 0 {
-		sides = [][]int{service.Nodes}
-	}
-	most, parts := 0, 0 // the nodes that work and reach each other, and the sides with nodes of the service
-	for _, side := range sides {
-		count, part := 0, 0
-		for _, node := range side {
-			if slices.Contains(service.Nodes, node) {
-				part = 1
-			}
-			if works[node] {
-				count++
-			}
+	parts := 0 // the sides of the partition with nodes of the service
+	for _, side := range s.Groups {
+		if slices.ContainsFunc(side, func(node int) bool { return slices.Contains(service.Nodes, node) }) {
+			parts++
 		}
-		most, parts = max(most, count), parts+part
 	}
 	if parts > 1 {
 		causes = append(causes, "there is a partition ("+s.Sides()+")")
 	}
 	last := "the nodes" + service.Of() + " have not elected a leader"
-	if majority := len(service.Nodes)/2 + 1; most < majority {
-		last = fmt.Sprintf("there is no majority%s (%d of %d nodes needed, %d running and connected)",
-			service.Of(), majority, len(service.Nodes), most)
+	if missing := s.MissingMajority(service, func(node int) bool { return works[node] }); missing != "" {
+		last = missing
 	} else if leader := service.Leader; leader >= 0 {
 		last = fmt.Sprintf("%s is the leader in term %d, but it has not executed the command",
 			s.Nodes[leader].Name, s.Nodes[leader].Term)

@@ -23,6 +23,7 @@ const (
 type meter struct {
 	servers int                               // nodes with larger numbers are clients
 	saved   func(state []byte) *control.Saved // see [Server]
+	states  func() map[string]string          // the latest values of Env.State
 	state   atomic.Pointer[[]byte]            // what the node has saved last
 	until   atomic.Int64                      // when to stop, as Unix time in nanoseconds
 	on      atomic.Bool
@@ -35,7 +36,8 @@ type meter struct {
 	began  time.Time // the time of the last result
 	result *control.Measured
 	latest *control.Saved
-	next   time.Time // when the state may be read again
+	before map[string]string // the values of Env.State just before latest was read
+	next   time.Time         // when the state may be read again
 }
 
 // extend makes the meter measure for some time.
@@ -86,9 +88,19 @@ func (m *meter) read() *control.Measured {
 	return m.result
 }
 
+// readStates returns the values of Env.State. Next to a saved state, they must not be newer than it is, or a node would
+// seem to have applied more entries than its log has.
+func (m *meter) readStates() map[string]string {
+	if m.result != nil && m.result.Saved != nil {
+		return m.before
+	}
+	return m.states()
+}
+
 // describe describes the state that has been saved, or an earlier one if it is too early to read it again.
 func (m *meter) describe(now time.Time) *control.Saved {
 	if m.saved != nil && now.After(m.next) {
+		m.before = m.states()
 		m.latest = m.saved(*m.state.Load()) // even for the same state: its description may have changed
 		m.next = now.Add(readShare * time.Since(now))
 	}

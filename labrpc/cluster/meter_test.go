@@ -16,7 +16,7 @@ func TestMeter(t *testing.T) {
 		describe := func(state []byte) *control.Saved {
 			return &control.Saved{Value: control.Value{Name: "state", Text: string(state)}}
 		}
-		m := &meter{servers: 3, saved: describe}
+		m := &meter{servers: 3, saved: describe, states: new(states).read}
 		state := []byte("x")
 		m.state.Store(&state)
 		m.answered(3, time.Second)
@@ -41,5 +41,29 @@ func TestMeter(t *testing.T) {
 		m.answered(3, time.Second)
 		m.extend()
 		require.Zero(t, m.read().Requests)
+	})
+}
+
+func TestStatesAreNoNewerThanTheSavedState(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		applied := "1"
+		m := &meter{
+			saved:  func([]byte) *control.Saved { return new(control.Saved) },
+			states: func() map[string]string { return map[string]string{"applied": applied} },
+		}
+		m.state.Store(new([]byte))
+		shown := func() string {
+			m.read()
+			return m.readStates()["applied"]
+		}
+		m.extend()
+		require.Equal(t, "1", shown())
+		applied = "2"
+		require.Equal(t, "1", shown())
+		time.Sleep(measureEvery)
+		require.Equal(t, "2", shown())
+		applied = "3"
+		time.Sleep(Measuring)
+		require.Equal(t, "3", shown())
 	})
 }

@@ -106,7 +106,8 @@ func runNode(p Program) error {
 	}()
 	state, snapshot := disk.Contents()
 	s.Options.MaxState = max(s.Options.MaxState, bestLog(len(snapshot)))
-	m := &meter{servers: s.Nodes}
+	seen := &states{latest: make(map[string]string)}
+	m := &meter{servers: s.Nodes, states: seen.read}
 	m.state.Store(&state)
 	warn := sizeWarning()
 	seam.SetDisk(s.Node, outside.Contents{State: state, Snapshot: snapshot}, disk.Starts(),
@@ -135,7 +136,6 @@ func runNode(p Program) error {
 	if len(state) > 0 {
 		rehearse(p, s)
 	}
-	seen := states{latest: make(map[string]string)}
 	sent := messages{node: s.Node}
 	seam.Watch(func(e trace.Event) {
 		seen.event(e)
@@ -154,7 +154,7 @@ func runNode(p Program) error {
 	}
 	go t.Serve(me, l)
 	listening := Output{Address: l.Addr().String(), State: control.State{Life: disk.Starts()}}
-	go report(answers, listening, &seen, &sent, m, &c)
+	go report(answers, listening, &sent, m, &c)
 	for o := first; ; {
 		c.order(o.Servers)
 		if o.Measure {
@@ -243,7 +243,7 @@ func partition(n *labrpc.Network, groups [][]int) {
 }
 
 // report writes a with the current report, and again whenever that changes.
-func report(out *json.Encoder, a Output, seen *states, sent *messages, m *meter, c *changer) {
+func report(out *json.Encoder, a Output, sent *messages, m *meter, c *changer) {
 	for first := true; ; first = false {
 		last := a.State
 		if c.server.Leads != nil {
@@ -251,7 +251,7 @@ func report(out *json.Encoder, a Output, seen *states, sent *messages, m *meter,
 		}
 		a.Measured = m.read()
 		a.Changes = c.try(current(a.Measured, m.servers))
-		a.States = seen.read()
+		a.States = m.readStates()
 		a.Messages = sent.list()
 		if c.server.Describe != nil {
 			a.Description = c.server.Describe()

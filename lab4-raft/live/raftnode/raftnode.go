@@ -112,7 +112,7 @@ func (n *Node) describe(state []byte) *control.Saved {
 	if newest != nil {
 		s.Servers = newest.Old
 		if len(newest.New) > 0 { // the change is not complete
-			s.Servers = newest.New
+			s.Servers, s.Former = newest.New, newest.Old
 		}
 	}
 	return s

@@ -49,13 +49,15 @@ func TestLogOfStudents(t *testing.T) {
 	log := func(text string, servers ...int) *control.Saved {
 		return &control.Saved{Value: control.Value{Name: "log", Text: text}, Servers: servers}
 	}
+	changing := log("6 entries, 4 of them in the snapshot", 1, 2)
+	changing.Former = []int{0, 1}
 	for _, c := range []struct {
 		state any
 		want  *control.Saved
 	}{
 		{saved{CurrentTerm: 1}, log("0 entries")},
 		{saved{Log: entries[:2]}, log("5 entries")},
-		{saved{LastIncludedIndex: 4, Log: entries}, log("6 entries, 4 of them in the snapshot", 1, 2)},
+		{saved{LastIncludedIndex: 4, Log: entries}, changing},
 		{saved{LastIncludedIndex: 9, Config: &servers{Old: []int{0}}}, log("9 entries, 9 of them in the snapshot", 0)},
 		{struct{ Log string }{"x"}, nil},
 		{7, nil},

@@ -125,6 +125,7 @@ type Measured struct {
 type Saved struct {
 	Value         // the text that the page shows
 	Servers []int // the servers on which the service runs; empty if they have never been changed
+	Former  []int `json:",omitempty"` // the servers before a change that isn't complete; it needs their majority too
 	Log     *Log  `json:",omitempty"` // nil if there is none
 }
 
@@ -246,6 +247,12 @@ type Client struct {
 // Status returns the state of the cluster, or [ErrSilent] if there is no reply.
 func (c *Client) Status() (s Status, err error) {
 	err = c.call(http.MethodGet, "status", nil, &s)
+	return s, err
+}
+
+// MeasuredStatus is like Status, but first makes the nodes describe their saved states, as a page does.
+func (c *Client) MeasuredStatus() (s Status, err error) {
+	err = c.call(http.MethodGet, "measured", nil, &s)
 	return s, err
 }
 

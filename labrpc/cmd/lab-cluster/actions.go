@@ -93,7 +93,21 @@ func (s *starter) leave(n *node) error {
 	if err := s.request(s.ctx, "leave", fmt.Sprint(n.number)); err != nil {
 		return fmt.Errorf("node %d cannot leave: %w", n.number, err)
 	}
+	// The files in the node's last report count as lost when its process ends, so wait for a newer report.
+	s.awaitReports(func() bool { return len(n.report.Files) == 0 })
 	return nil
+}
+
+// awaitReports waits for up to a second until the nodes' reports meet a condition, which it calls with s.mu held.
+func (s *starter) awaitReports(condition func() bool) {
+	for began := time.Now(); time.Since(began) < time.Second; time.Sleep(10 * time.Millisecond) {
+		s.mu.Lock()
+		isMet := condition()
+		s.mu.Unlock()
+		if isMet {
+			return
+		}
+	}
 }
 
 // Restart builds the current code and replaces a node by it. A node that is down is started. If nodes can leave, this

@@ -13,6 +13,7 @@ import (
 // A controller executes the requests of clients. Its methods match the methods of [control.Client].
 type controller interface {
 	Status() control.Status
+	MeasuredStatus() control.Status
 	Kill(node int) error
 	Start(node int) error
 	Restart(node int) error
@@ -31,6 +32,9 @@ func controls(c controller, key string) *localpage.Server {
 	s := localpage.New(key)
 	s.Handle("GET /status", func(w http.ResponseWriter, _ *http.Request) error {
 		return localpage.Reply(w, c.Status())
+	})
+	s.Handle("GET /measured", func(w http.ResponseWriter, _ *http.Request) error {
+		return localpage.Reply(w, c.MeasuredStatus())
 	})
 	s.Handle("POST /join", func(w http.ResponseWriter, _ *http.Request) error {
 		m, err := c.Join()

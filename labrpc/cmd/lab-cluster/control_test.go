@@ -24,6 +24,8 @@ type fake struct {
 	hangs  chan struct{} // if not nil, Kill returns when it is closed
 }
 
+func (f *fake) MeasuredStatus() control.Status { return f.Status() }
+
 func (f *fake) Status() control.Status {
 	return control.Status{Lab: "lab", Starting: f.starts, Nodes: []control.Node{
 		{Up: true, State: control.State{Leader: true, Term: 2}},

@@ -177,7 +177,7 @@ func positive(n int) string {
 
 // status prints the state of the cluster.
 func status(c *control.Client, out io.Writer, args []string) error {
-	s, err := c.Status()
+	s, err := c.MeasuredStatus()
 	if err != nil {
 		return err
 	}
@@ -216,6 +216,9 @@ func status(c *control.Client, out io.Writer, args []string) error {
 	}
 	if err := table.Flush(); err != nil {
 		return err
+	}
+	for _, missing := range s.MissingMajorities() {
+		fmt.Fprintln(out, say.Sentence(missing))
 	}
 	if len(s.Lost) > 0 {
 		fmt.Fprintln(out, lost(s.Lost))

@@ -10,6 +10,7 @@ import (
 
 	"distlabs/labrpc/cluster"
 	"distlabs/labrpc/cluster/control"
+	"distlabs/labrpc/internal/say"
 	"distlabs/labrpc/tool/localpage"
 )
 
@@ -27,6 +28,10 @@ type view struct {
 	Pauses  bool  // nodes can be paused
 	Grows   bool  // nodes can be added and can leave
 	Delay   int64 // the delay of messages, in milliseconds
+
+	Members  []int    // the nodes that a service uses
+	Problems []string // a sentence for each service that lacks a majority
+	Request  string   // a command that sends a client's request; "" if there is none
 }
 
 // handler returns the control interface and the page, which uses it.
@@ -36,17 +41,40 @@ func (s *starter) handler(key string) *localpage.Server {
 	h.Script("lab.js", filepath.Join(s.root, s.lab, programDir, labPage))
 	h.Handle("GET /view", func(w http.ResponseWriter, _ *http.Request) error {
 		s.measure()
-		status := s.Status()
-		return localpage.Reply(w, view{
-			Status:  status,
-			Leader:  status.Leader(),
-			Service: s.about.Chaos,
-			Pauses:  canPause,
-			Grows:   s.about.Grows,
-			Delay:   s.options.Delay.Milliseconds(),
-		})
+		return localpage.Reply(w, s.view())
 	})
 	return h
+}
+
+func (s *starter) view() view {
+	status := s.Status()
+	v := view{
+		Status:  status,
+		Leader:  status.Leader(),
+		Service: s.about.Chaos,
+		Pauses:  canPause,
+		Grows:   s.about.Grows,
+		Delay:   s.options.Delay.Milliseconds(),
+	}
+	for _, service := range status.Services {
+		members, _ := status.Members(service)
+		v.Members = append(v.Members, members...)
+	}
+	for _, missing := range status.MissingMajorities() {
+		v.Problems = append(v.Problems, say.Sentence(missing))
+	}
+	if len(s.about.KV) > 0 {
+		v.Request = s.self + " kv " + s.about.KV[0].Command
+	}
+	return v
+}
+
+// MeasuredStatus describes the cluster, including the states that its nodes have saved.
+func (s *starter) MeasuredStatus() control.Status {
+	s.measure()
+	isDue := func(n *node) bool { return n.serves && !n.paused && n.report.Measured == nil }
+	s.awaitReports(func() bool { return !slices.ContainsFunc(s.nodes, isDue) })
+	return s.Status()
 }
 
 // measure makes the nodes measure as long as it is called again and again.

@@ -43,6 +43,7 @@ func testPage(t *testing.T, r *running) {
 	page.Until(`document.querySelector(".node.leader dl").textContent.includes("entries")`)
 	// Each node has learned that the entry is committed.
 	page.Until(`document.querySelectorAll("#drawing .logs tr:has(.done)").length === 3`)
+	require.Contains(t, page.Text("#requests"), " kv put x hello")
 	page.Keep("light.png")
 
 	// A screen reader can read the status again, and keeps its place while the page changes.
@@ -82,6 +83,10 @@ func testPage(t *testing.T, r *running) {
 
 	click(leader, "Remove from the service")
 	page.Until(node(leader) + `.textContent.includes("does not use this node")`)
+	member := (leader + 1) % 3
+	click(member, "Pause")
+	page.Until(`document.getElementById("status").textContent.includes("no majority of the service's members")`)
+	click(member, "Resume")
 	click(leader, "Add to the service")
 	page.Until(`!` + node(leader) + `.textContent.includes("does not use this node")`)
 	require.Empty(t, page.Complaints())

@@ -52,14 +52,8 @@ async function command(name, order, condition) {
   working.delete(order.Node);
 }
 
-// members returns the numbers of the nodes on which the service runs, as far as the leader knows.
-function members() {
-  const servers = view.Nodes[view.Leader]?.Measured?.Saved?.Servers;
-  return servers?.length ? servers : view.Nodes.map((_, i) => i);
-}
-
 // changing reports whether a change of the members is not complete.
-const changing = () => !!view.Servers && view.Leader >= 0 && view.Servers.join() !== members().toSorted((a, b) => a - b).join();
+const changing = () => !!view.Servers && view.Leader >= 0 && view.Servers.join() !== view.Members.toSorted((a, b) => a - b).join();
 
 function actions(n, i) {
   if (!n.Here) return [];
@@ -75,7 +69,7 @@ function actions(n, i) {
 // changes returns the button that adds a node to the service or removes it, if that is possible.
 function changes(i) {
   if (!view.Nodes[view.Leader]?.Changes) return [];
-  const wanted = () => (changing() ? view.Servers : members());
+  const wanted = () => (changing() ? view.Servers : view.Members);
   if (!wanted().includes(i)) return [{ label: "Add to the service", run: () => command("servers", { Servers: [...wanted(), i] }) }];
   if (wanted().length === 1) return [];
   return [{ label: "Remove from the service", run: () => command("servers", { Servers: wanted().filter((m) => m !== i) }) }];
@@ -111,7 +105,7 @@ function card(n, i) {
   if (saved) add(saved.Name, saved.Text);
   if (view.Service && n.Measured) add("requests", `${Math.round(n.Measured.Requests)} per second`);
   for (const key of Object.keys(n.States ?? {}).sort()) add(key, n.States[key]);
-  if (!members().includes(i)) add("service", "does not use this node");
+  if (!view.Members.includes(i)) add("service", "does not use this node");
   return nodeCard({ name: nameOf(i), down: n.Here && !n.Process, leads: leads(n, i), condition: condition(n, i), states }, undefined, [...actions(n, i), ...changes(i)]);
 }
 
@@ -144,6 +138,7 @@ function drawRequests() {
   rates = [...rates.filter((r) => now - r.time < minute), { time: now, rate: m ? m.Requests : 0 }];
   const highest = Math.max(1, ...rates.map((r) => r.rate));
   $("requests").hidden = !view.Service;
+  update($("request"), view.Request);
   update($("rate"), m ? `${Math.round(m.Requests)}` : "–");
   update($("latency"), m?.Requests ? `Half of them finish within ${milliseconds(m.Median)}, and 99% within ${milliseconds(m.Most)}.` : "");
   $("rates").setAttribute("points", rates.map((r) => `${60 - (now - r.time) / 1000},${1 - 0.95 * r.rate / highest}`).join(" "));
@@ -164,7 +159,8 @@ function drawPartition() {
 function scene() {
   const services = view.Services.length > 1 ? view.Services.map((s) => ({ name: capital(s.Name), nodes: s.Nodes })) : [];
   const nodes = view.Nodes.map((n, i) => {
-    const state = condition(n, i), log = services.length ? undefined : n.Measured?.Saved?.Log;
+    const state = condition(n, i), saved = services.length ? undefined : n.Measured?.Saved?.Log;
+    const log = saved && { ...saved, commands: saved.commands.map((text) => [text]) }; // the stage takes a list for each entry
     return { name: nameOf(i), short: short(i), term: n.Term, down: !n.Up, leads: leads(n, i), log, note: n.Up && state === "up" ? undefined : state.replace(" ✝", ""), title: `${nameOf(i)}: ${state}` };
   });
   apart(nodes);
@@ -215,7 +211,7 @@ function drawTable() {
 
 function draw() {
   if (document.title !== view.Lab) $("title").textContent = document.title = view.Lab;
-  say(summary());
+  say([summary(), ...(view.Problems ?? [])].join(" "));
   drawLab();
   const nodes = lab.selects ? [selected] : [...view.Nodes.keys()], cards = nodes.map((i) => card(view.Nodes[i], i));
   if ($("nodes").dataset.nodes !== `${nodes}`) $("nodes").replaceChildren(...cards);
