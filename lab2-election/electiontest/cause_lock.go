@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"distlabs/labrpc"
+	"distlabs/labrpc/about"
 	"distlabs/labrpc/trace"
 )
 
@@ -180,7 +181,8 @@ func (c *holderChecker) wrongRelease(b *trace.RuleError, h *lockHistory, e *trac
 func overtaken(e *trace.Event, this, first arrival) *trace.RuleError {
 	b := Rules.Broken(FirstComeFirstServed, "the coordinator granted request %d from process %d, which arrived at "+
 		"%s, before request %d from process %d, which arrived at %s",
-		this.number, this.process, trace.Seconds(this.at), first.number, first.process, trace.Seconds(first.at))
+		this.number, this.process, about.Value(this.process, "request arrived", trace.Seconds(this.at)), first.number,
+		first.process, about.Value(first.process, "request arrived", trace.Seconds(first.at)))
 	b.Nodes = []int{this.process, first.process}
 	b.Evidence = []int64{first.event, this.event, e.ID}
 	return b

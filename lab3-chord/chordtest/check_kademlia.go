@@ -2,6 +2,7 @@ package chordtest
 
 import (
 	"distlabs/lab3-chord/chordapi"
+	"distlabs/labrpc/about"
 	"distlabs/labrpc/simtest"
 	"distlabs/labrpc/trace"
 )
@@ -51,7 +52,7 @@ func (j *treeChecker) answer(e *trace.Event, target chordapi.ID, named []chordap
 		if i > 0 && byDistance(target)(named[i-1], c) >= 0 {
 			return Rules.BrokenAt(ClosestAreNamed, e,
 				"node %d replied to FindNode for %v with %v before %v; the closest contacts must come first",
-				e.Node, target, named[i-1], c)
+				e.Node, target, about.Value(e.Node, "named first", named[i-1]), about.Value(e.Node, "closer", c))
 		}
 	}
 	return nil

@@ -210,10 +210,10 @@ func noMatch(hit chordapi.Hit, query string) *trace.RuleError {
 }
 
 // listHits describes the first few hits.
-func listHits(hits []chordapi.Hit) string {
+func (w *SearchWorld) listHits(hits []chordapi.Hit) string {
 	var out []string
 	for _, hit := range hits[:min(4, len(hits))] {
-		out = append(out, fmt.Sprintf("%q of node %d", hit.File.Name, hit.Owner))
+		out = append(out, fmt.Sprintf("%q of %s", hit.File.Name, w.NodeName(hit.Owner)))
 	}
 	switch {
 	case len(hits) == 0:

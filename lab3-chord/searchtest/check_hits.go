@@ -52,7 +52,8 @@ func (w *SearchWorld) checkHits(asker labrpc.NodeID, query string, hits, must []
 	for _, hit := range must {
 		if hit.Owner != asker && !slices.Contains(hits, hit) {
 			fail(Rules.Broken(AnswerIsComplete, "%s's search for %q found %s; %q at %s is missing%s",
-				w.NodeName(asker), query, listHits(hits), notFound(asker, hit), w.NodeName(hit.Owner), why(hit.Owner)),
+				w.NodeName(asker), query, w.listHits(hits), notFound(asker, hit), w.NodeName(hit.Owner),
+				why(hit.Owner)),
 				hit.Owner)
 		}
 	}

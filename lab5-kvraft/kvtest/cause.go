@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"distlabs/lab5-kvraft/kvapi"
+	"distlabs/labrpc/about"
 	"distlabs/labrpc/trace"
 )
 
@@ -71,9 +72,28 @@ func lastOfEach(all []*exchange) (last []*exchange) {
 	return last
 }
 
-// loggedAgain describes the last change of a key that was passed to a Raft more than once
-// before this time. This is allowed, but a server may have executed it twice.
+// loggedAgain describes the result of [Cluster.proposedAgain].
 func (c *Cluster) loggedAgain(key string, before time.Duration) (lines []string) {
+	for _, p := range c.proposedAgain(key, before) {
+		lines = append(lines, p.String())
+	}
+	if lines == nil {
+		return nil
+	}
+	return append([]string{"The last write to this key that was passed to Raft more than once:"}, lines...)
+}
+
+// markKey marks a key whose history is not linearizable, and the entries of its last write that was proposed twice.
+func (c *Cluster) markKey(b *trace.RuleError, key string) {
+	b.Mark(keyOn(about.EveryNode, key))
+	if again := c.proposedAgain(key, b.At); again != nil {
+		b.Mark(inLogs(about.EveryNode, again[0].command))
+	}
+}
+
+// proposedAgain returns the proposals of the last change of a key that was passed to a Raft more than once
+// before this time. This is allowed, but a server may have executed it twice.
+func (c *Cluster) proposedAgain(key string, before time.Duration) []proposal {
 	all := c.proposed(func(p proposal) bool { return changes(key)(p.command) && p.at <= before })
 	slices.SortStableFunc(all, func(a, b proposal) int { return cmp.Compare(a.at, b.at) })
 	same := func(a, b proposal) bool {
@@ -84,12 +104,8 @@ func (c *Cluster) loggedAgain(key string, before time.Duration) (lines []string)
 		if !slices.ContainsFunc(all[:i], func(p proposal) bool { return same(p, all[i]) }) {
 			continue
 		}
-		for _, p := range all[:i+1] {
-			if same(p, all[i]) {
-				lines = append(lines, p.String())
-			}
-		}
-		return append([]string{"The last write to this key that was passed to Raft more than once:"}, lines...)
+		last := all[i]
+		return slices.DeleteFunc(all[:i+1], func(p proposal) bool { return !same(p, last) })
 	}
 	return nil
 }

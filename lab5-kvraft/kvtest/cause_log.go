@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"distlabs/lab5-kvraft/kvapi"
+	"distlabs/labrpc/about"
 )
 
 // The functions in this file describe the scripted Raft of a server for a failure.
@@ -34,7 +35,7 @@ func (l *Log) recordReplaced(keep int, by []entry) {
 
 // whyNoRead returns the reason why the server could not answer a read that arrived at this
 // time, for the end of a sentence.
-func (l *Log) whyNoRead(arrived time.Duration) string {
+func (l *Log) whyNoRead(arrived time.Duration) about.Phrase {
 	executed := l.s.State(l.id).Index
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -42,13 +43,13 @@ func (l *Log) whyNoRead(arrived time.Duration) string {
 		switch {
 		case r.began < arrived:
 		case !r.ok:
-			return "ReadIndex returned false"
+			return about.Say("ReadIndex returned false")
 		default:
-			return fmt.Sprintf("ReadIndex returned index %d and the server's State returns index %d",
-				r.index, executed)
+			return about.Say("ReadIndex returned index %d and the server's State returns index %d",
+				about.Entry(l.id, r.index), executed)
 		}
 	}
-	return "no ReadIndex call made after the read arrived has returned yet"
+	return about.Say("no ReadIndex call made after the read arrived has returned yet")
 }
 
 // describe describes the snapshot, if there is one, entries that were replaced, and the

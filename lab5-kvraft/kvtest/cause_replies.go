@@ -16,7 +16,15 @@ import (
 
 // failf fails the run with the violation of a rule, and with what is known about the command.
 func (a *Asked) failf(rule, format string, args ...any) {
-	a.s.fail(Rules.Broken(rule, format, args...), a.is, a.Server)
+	a.fail(Rules.Broken(rule, format, args...), a.is)
+}
+
+// fail is like [Stage.fail] for a violation about the reply, which the test may look at long after it has arrived.
+func (a *Asked) fail(b *trace.RuleError, isAbout func(kvapi.Command) bool) {
+	if a.reply.Load() != nil {
+		b.At = a.replied
+	}
+	a.s.fail(b, isAbout, a.Server)
 }
 
 // isFastRead reports whether the request is a Get that the server may answer without a log entry, and hasn't logged.
@@ -32,7 +40,7 @@ func (a *Asked) failStale(got, want kvapi.Result) {
 	log.mu.Lock()
 	b.Show(nil, "%s", describeReading(log.readings, last.server, last.Arrived.At, last.Replied.At))
 	log.mu.Unlock()
-	a.s.fail(b, func(c kvapi.Command) bool { return a.is(c) || changes(a.Command.Key)(c) }, a.Server)
+	a.fail(b, func(c kvapi.Command) bool { return a.is(c) || changes(a.Command.Key)(c) })
 }
 
 // failLate fails the run because a late copy of a command was answered with Done and the wrong result. It also
@@ -50,7 +58,7 @@ func (a *Asked) failLate(rule string, got, want kvapi.Result) {
 	if len(latest) > 0 {
 		b.Show(latest[0].Arrived, "the later command, at %v", latest[0])
 	}
-	a.s.fail(b, a.is, a.Server)
+	a.fail(b, a.is)
 }
 
 // text describes a result of the command.
@@ -64,7 +72,7 @@ func (a *Asked) failElsewhere(rule, after string) {
 	if rule == OneGroupServes {
 		b.Because("If the group has the shard, it must execute the command.")
 	}
-	a.s.fail(b, a.is, a.Server)
+	a.fail(b, a.is)
 }
 
 // failOld fails the run because a server has replied Old. If the client has sent a later command, the reply is right
@@ -82,10 +90,11 @@ func (a *Asked) failOld() {
 
 // failDone fails the run because a server has replied with a result. because is the reason why it must not.
 func (a *Asked) failDone(rule string, result kvapi.Result, because string) {
+	why := about.Say("%s", because)
 	if rule == ReadsAreRecent && a.Command.Op == kvapi.Get {
-		because = a.s.logs[a.Server].whyNoRead(a.at)
+		why = a.s.logs[a.Server].whyNoRead(a.at)
 	}
-	a.failf(rule, "%v, which replied %s, although %s", a, a.got(result), because)
+	a.failf(rule, "%v, which replied %s, although %s", a, a.got(result), why)
 }
 
 // failOtherResult fails the run because a waiting request was answered with the result of another command.

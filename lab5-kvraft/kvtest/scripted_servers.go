@@ -10,7 +10,9 @@ import (
 	"distlabs/lab4-raft/raftapi"
 	"distlabs/lab5-kvraft/kvapi"
 	"distlabs/labrpc"
+	"distlabs/labrpc/about"
 	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/trace"
 )
 
 // A Play runs clerks with scripted servers. The servers record all requests and share one
@@ -232,6 +234,7 @@ type Calling struct {
 	p     *Play
 	what  string
 	began time.Duration
+	ended time.Duration // set before done is closed
 	done  chan struct{}
 }
 
@@ -246,13 +249,22 @@ func (p *Play) Call(what string, f func()) *Calling {
 		defer close(c.done)
 		defer p.Recover()
 		f()
+		c.ended = p.Now()
 	}()
 	return c
 }
 
 // Failf fails the run with the violation of a rule. It shows the last requests.
-func (p *Play) Failf(rule, format string, args ...any) {
+func (p *Play) Failf(rule, format string, args ...any) { p.fail(Rules.Broken(rule, format, args...)) }
+
+// failf is like [Play.Failf] for a call that has returned too early.
+func (c *Calling) failf(rule, format string, args ...any) {
 	b := Rules.Broken(rule, format, args...)
+	b.At = c.ended
+	c.p.fail(b.Mark(about.Node(len(c.p.servers))))
+}
+
+func (p *Play) fail(b *trace.RuleError) {
 	all := p.journal.exchanges(func(*exchange) bool { return true })
 	show(b, all[max(0, len(all)-4):], nil)
 	p.Fail(b)
@@ -276,13 +288,13 @@ func (c *Calling) ExpectEnd(within time.Duration) {
 	requests, changes, last := len(p.requests), len(p.changes), p.last
 	p.mu.Unlock()
 	if requests+changes == 0 {
-		p.Failf(AsksUntilAnswered, "%s returned before any server received a request for it", c.what)
+		c.failf(AsksUntilAnswered, "%s returned before any server received a request for it", c.what)
 	}
 	if changes > 0 && last == raftapi.NotLeader {
-		p.Failf(ChangesEnd, "%s returned before any leader had replied to it", c.what)
+		c.failf(ChangesEnd, "%s returned before any leader had replied to it", c.what)
 	}
 	if changes > 0 && last != raftapi.Done {
-		p.Failf(ChangesEnd, "%s returned, although the leader's last reply was %q", c.what, last)
+		c.failf(ChangesEnd, "%s returned, although the leader's last reply was %q", c.what, last)
 	}
 }
 

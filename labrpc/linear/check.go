@@ -83,6 +83,9 @@ func (h *History[S, I, O]) Check() *Report {
 		if h.Explain != nil && worst.verdict == Illegal && !worst.stale {
 			report.Breach.Detail = append(report.Breach.Detail, h.Explain(worst.key, report.Breach.At)...)
 		}
+		if h.Illustrate != nil && worst.verdict == Illegal {
+			h.Illustrate(report.Breach, worst.key)
+		}
 		if h.ExplainStale != nil && worst.verdict == Illegal && worst.stale {
 			report.Breach.Detail = append(h.ExplainStale(worst.key, report.Breach.At), report.Breach.Detail...)
 		}

@@ -33,6 +33,9 @@ type History[S comparable, I any, O comparable] struct {
 	// ExplainStale is like Explain, but is called only for a result that was right earlier. Its lines come first.
 	ExplainStale func(key string, at time.Duration) []string
 
+	// Illustrate, if not nil, adds what the picture of an object's violation should show; see [trace.RuleError.Mark].
+	Illustrate func(b *trace.RuleError, key string)
+
 	last atomic.Int64 // the number of the latest event
 
 	name    func(labrpc.NodeID) string // returns a node's name; set by Watch

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"distlabs/labrpc"
+	"distlabs/labrpc/about"
 	"distlabs/labrpc/explore"
 	"distlabs/labrpc/order"
 	"distlabs/labrpc/result"
@@ -78,4 +79,13 @@ func TestAViolationInTheMiddleOfARunHasTheStatesOfItsTime(t *testing.T) {
 	_, again := repeatReading(t, "^TestPictureOfALateCheck$")
 	_, nodes := again.diagram(t)
 	require.Equal(t, "2 true", nodes[0].States["value"])
+}
+
+func TestAViolationThatIsNoticedLaterHasItsMomentAndItsMarks(t *testing.T) {
+	_, again := repeatReading(t, "^TestPictureOfALateFailure$")
+	page, nodes := again.diagram(t)
+	require.Equal(t, "2 true", nodes[0].States["value"])
+	marks, err := tracetest.Marks(page)
+	require.NoError(t, err)
+	require.Equal(t, []about.Mark{{Node: 0, State: "count", Value: "2"}, {Node: 1}}, marks)
 }

@@ -17,7 +17,10 @@ func showsVariables(t *testing.T, b *browsertest.Browser) {
 	variables := &trace.Fields{Changes: []trace.FieldChange{
 		{Node: e.Node, Field: "name", Value: `"</script>"`},
 		{Node: e.Node, Field: "clock", Value: "0"},
+		{Node: e.Node, Field: "moved", Value: "1"},
 		{Node: e.Node, After: e.ID - 1, At: e.At, Field: "clock", Value: "2", Place: "clock.go:2"},
+		{Node: e.Node, After: e.ID - 1, At: e.At, Field: "name", Value: `"</script>"`, Place: "clock.go:1"},
+		{Node: e.Node, After: e.ID - 1, At: e.At, Field: "moved", Value: "(not shown)"},
 		{Node: e.Node, After: e.ID + 40, At: tr.Events[45].At, Field: "clock", Value: "9", Place: "clock.go:2"},
 	}}
 	file, _ := savePage(t, tr, trace.HTMLOptions{Fields: variables})
@@ -29,6 +32,7 @@ func showsVariables(t *testing.T, b *browsertest.Browser) {
 
 	p := b.Open(t, browsertest.FileURL(file, "#event=6"), 1366, 768)
 	require.Equal(t, 2, p.Count("#detail .fields > li"))
+	require.Equal(t, 1, p.Count("#detail .fields > .changed"), "the name has been set to the same value")
 	require.Equal(t, "0 → 2", p.Text("#detail .fields .changed span"))
 	p.Click("#detail .fields .changed .place")
 	require.Contains(t, p.Text("#detail .fields mark"), "c.clock++")

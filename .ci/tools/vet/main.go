@@ -67,7 +67,7 @@ func checkSystem(system string, patterns []string, onLinux map[string][]string) 
 		return nil, err
 	}
 	roots := withTests(all)
-	checks := append(slices.Clone(vet.Suite), timeEquality)
+	checks := append(slices.Clone(vet.Suite), timeEquality, lostMarks)
 	if system != "linux" {
 		forgetIndirectImports(all)
 		isSame := func(p *packages.Package) bool { return slices.Equal(p.GoFiles, onLinux[p.ID]) }

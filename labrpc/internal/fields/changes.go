@@ -29,7 +29,7 @@ func changes(old, now *snapshot) (all []Change) {
 	}
 	for _, path := range old.paths {
 		was := old.values[path]
-		if _, compared := now.values[path]; compared || hasMoved(path, old, now) {
+		if _, compared := now.values[path]; compared {
 			continue
 		}
 		removal := Change{
@@ -43,7 +43,7 @@ func changes(old, now *snapshot) (all []Change) {
 		if hasShrunk {
 			all = append(all, Change{Field: path, Old: was.text, New: is.text, IsLength: true})
 		}
-		if hasShrunk || now.mayOmit(path) {
+		if hasShrunk || now.mayOmit(path) || hasMoved(path, old, now) {
 			removal.New = notShown
 			removal.IsTrivial = true
 		}

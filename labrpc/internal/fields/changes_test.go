@@ -51,6 +51,16 @@ func TestAnElementIsNoLongerShown(t *testing.T) {
 		Change{Field: "list[0]", Old: "7", New: notShown, IsTrivial: true})
 }
 
+// Otherwise a page would list the field twice: with its last value here, and with its present one in its own struct.
+func TestAStructThatIsWatchedApartIsNoLongerShown(t *testing.T) {
+	type inner struct{ count int }
+	node := &struct{ own *inner }{&inner{count: 7}}
+	options := &Options{Lab: "fields"}
+	old := read(node, options, nil, 0)
+	require.Contains(t, changes(old, read(node, options, []address{addressOf(node.own)}, 0)),
+		Change{Field: "own.count", Old: "7", New: notShown, IsTrivial: true})
+}
+
 // A field isn't added or removed just because earlier fields fill the snapshot.
 func TestCrossingTheLimitOfValues(t *testing.T) {
 	node := &struct {

@@ -66,7 +66,7 @@ export function fieldList(fields, node, before, now, { goTo, onPlace }) {
   list.className = "fields";
   for (const [name, { old, last }] of [...values].sort(([, a], [, b]) => b.recency - a.recency)) {
     const changed = old ? old.value !== last.value : !!last.place;
-    if ((!last.value || last.value === notShown) && !changed) continue; // it disappeared earlier
+    if (last.value === notShown || !last.value && !changed) continue; // it is out of sight, or disappeared earlier
     const row = addTo(list, "li", undefined, changed ? "changed" : ""), line = addTo(row, "div");
     addToggle(line, name, row, (box) => addHistory(box, changes.filter((c) => c.field === name), last));
     addTo(line, "span", (changed && old?.value ? `${old.value} → ` : "= ") + (last.value ?? "none"));

@@ -1,14 +1,14 @@
 // This file finds what a violation's marks point at. A mark is described in package about. Nothing here looks at the
 // violation's sentence.
 
-// addMarks gives each node of a scene its marks, and puts the values that the violation has compared first in its row.
+// addMarks gives each node of a scene its marks, with their places in the violation, and the values that were compared.
 export function addMarks(nodes, marks) {
   nodes.forEach((n, id) => {
-    const own = marks.filter((m) => m.node === id || m.node < 0);
+    const own = marks.map((m, place) => ({ ...m, place })).filter((m) => m.node === id || m.node < 0);
     n.marks = own.flatMap((m) => (m.command ? indexesOf(m.command, n.log).map((index) => ({ index, isQuiet: m.node < 0 })) : [m]));
     const stated = Object.fromEntries(own.filter((m) => m.value).map((m) => [m.state, m.value]));
     const listing = Object.fromEntries(own.filter((m) => m.item && (m.absent || m.state in n.facts)).map((m) => [m.state, n.facts[m.state] ?? ""]));
-    n.facts = { ...stated, ...listing, ...n.facts, ...stated };
+    n.facts = { ...n.facts, ...listing, ...stated };
     for (const key of Object.keys(stated)) delete n.sources[key];
   });
 }

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"regexp"
 
+	"distlabs/labrpc/about"
 	"distlabs/labrpc/trace"
 )
 
@@ -24,10 +25,6 @@ var pageData = regexp.MustCompile(`(?s)<script[^>]* id="data"[^>]*>(.*?)</script
 // LastPicture returns the nodes as a diagram shows them at its violation, or at the end of a run that has passed. It
 // leaves out the states that the nodes report themselves through Env.State.
 func LastPicture(diagram []byte) ([]Node, error) {
-	match := pageData.FindSubmatch(diagram)
-	if match == nil {
-		return nil, errors.New("the page is not a diagram")
-	}
 	var page struct {
 		Nodes, Words []string
 		Violation    int
@@ -39,8 +36,8 @@ func LastPicture(diagram []byte) ([]Node, error) {
 			Kind string
 		}
 	}
-	if err := json.Unmarshal(match[1], &page); err != nil {
-		return nil, fmt.Errorf("read the diagram's data: %w", err)
+	if err := readData(diagram, &page); err != nil {
+		return nil, err
 	}
 	nodes := make([]Node, len(page.Nodes))
 	for i, name := range page.Nodes {
@@ -70,6 +67,24 @@ func LastPicture(diagram []byte) ([]Node, error) {
 		}
 	}
 	return nodes, nil
+}
+
+// Marks returns what the picture of a diagram's violation points at.
+func Marks(diagram []byte) ([]about.Mark, error) {
+	var page struct{ Marks []about.Mark }
+	err := readData(diagram, &page)
+	return page.Marks, err
+}
+
+func readData(diagram []byte, page any) error {
+	match := pageData.FindSubmatch(diagram)
+	if match == nil {
+		return errors.New("the page is not a diagram")
+	}
+	if err := json.Unmarshal(match[1], page); err != nil {
+		return fmt.Errorf("read the diagram's data: %w", err)
+	}
+	return nil
 }
 
 func (n *Node) set(key, value, source string) {

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"distlabs/labrpc"
+	"distlabs/labrpc/about"
 	"distlabs/labrpc/explore"
 	"distlabs/labrpc/simtest"
 	"distlabs/labrpc/trace"
@@ -81,17 +82,30 @@ func TestLongPicture(t *testing.T) {
 // TestPictureOfALateCheck is found wrong only after the run, at a time when its node had the value 2.
 func TestPictureOfALateCheck(t *testing.T) {
 	simtest.Run(t, simtest.Options{Nodes: 1}, func(w *simtest.World) {
-		var env *labrpc.Env
-		w.Net().Start(0, func(e *labrpc.Env) { env = e })
-		value := 0
-		w.Show(func(labrpc.NodeID) []explore.State {
-			return []explore.State{{Key: "value", Value: fmt.Sprint(value, " ", w.IsLastLook())}}
-		})
-		for range 4 {
-			w.Sleep(time.Second)
-			value++
-			env.Logf("changed")
-		}
+		countToFour(w)
 		w.AfterRun(func() error { return &trace.RuleError{Rule: "Drawn", Text: "it was 2", At: 2 * time.Second} })
 	})
+}
+
+func TestPictureOfALateFailure(t *testing.T) {
+	simtest.Run(t, simtest.Options{Nodes: 2}, func(w *simtest.World) {
+		countToFour(w)
+		b := trace.Rules{}.Broken("Drawn", "it was %d, although node 1 was idle", about.Value(0, "count", 2))
+		b.At = 2 * time.Second
+		w.Fail(b)
+	})
+}
+
+func countToFour(w *simtest.World) {
+	var env *labrpc.Env
+	w.Net().Start(0, func(e *labrpc.Env) { env = e })
+	value := 0
+	w.Show(func(labrpc.NodeID) []explore.State {
+		return []explore.State{{Key: "value", Value: fmt.Sprint(value, " ", w.IsLastLook())}}
+	})
+	for range 4 {
+		w.Sleep(time.Second)
+		value++
+		env.Logf("changed")
+	}
 }
