@@ -22,7 +22,7 @@ var studentsFields = map[string]string{
 	"Corrected":  `Files Reason Cost Points Changed`,
 	"Evidence":   `Failure Seed Race Processors RealTime Count Seeds`,
 	"Failure": `Cause Rule Text Why Advice Liveness At Nodes Evidence Detail Trace Files Short Form Values Changes
-		Generated Origin`,
+		Generated Faults Origin`,
 	"Grade": `Schema Lab Student Points Max Withheld Provisional Unread Files StandIns Deleted Stubs AllStubs LeftOut
 		Refusals Rejection Broken Warnings Parts Real On Base Counts Other Hidden Group Roster Lateness
 		Corrected Source Mix Sandbox Harness Go SubmittedHarness Exported Commit Choice Slug Code Marks DaysLeft

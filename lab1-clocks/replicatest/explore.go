@@ -46,7 +46,7 @@ func (c *Cluster) follow(s *explore.Scheduler) {
 			Arg: func(r *rand.Rand) string { return argOf(c.randomWriter(r)) },
 			Do:  func(arg string) { c.putAsScheduled(id, arg) }})
 	}
-	s.Offer(explore.Option{Name: connectAction, Node: trace.Nobody, Rate: 10,
+	s.Offer(explore.Option{Name: connectAction, Node: trace.Nobody, Rate: 10, IsFault: true,
 		Arg: func(r *rand.Rand) string { return []links{allLinks(), randomLinks(r).bothWays()}[r.IntN(2)].String() },
 		Do: func(arg string) {
 			l, ok := parseLinks(arg)

@@ -66,7 +66,7 @@ func (h *Hub) explore(s *explore.Scheduler) {
 				h.SearchInVain(p, query)
 			}
 		}))
-		x.OnlyOne(explore.Option{Name: leaveAction, Node: p, Rate: 30, Do: func(string) {
+		x.OnlyOne(explore.Option{Name: leaveAction, Node: p, Rate: 30, IsFault: true, Do: func(string) {
 			h.waitUntilRegistered(p)
 			h.Leave(p)
 		}}, func() bool { return !h.left[p] })

@@ -30,7 +30,7 @@ func (c *Cluster) follow(s *explore.Scheduler) {
 			Do:  func(text string) { c.begin(id, text) }})
 	}
 	for id := range auditor {
-		s.Offer(explore.Option{Name: cutAction, Node: id, Rate: 1,
+		s.Offer(explore.Option{Name: cutAction, Node: id, Rate: 1, IsFault: true,
 			If: func() bool { return !c.isCut(id) },
 			Do: func(string) { c.CutOff(id) }})
 		s.Offer(explore.Option{Name: reconnectAction, Node: id, Rate: 30,

@@ -32,7 +32,7 @@ func aftermathOf(o Outcome) (a aftermath) {
 			a.Steps[i].Arg = afterPlay
 		}
 	}
-	if s.Bound == 0 {
+	if s.mayLose() {
 		a.Backlog = slices.DeleteFunc(slices.Clone(s.choices), func(c Step) bool { return c.Kind == Act })
 	}
 	return a

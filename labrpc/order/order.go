@@ -11,6 +11,7 @@
 package order
 
 import (
+	"hash/fnv"
 	"slices"
 	"strings"
 
@@ -95,6 +96,14 @@ const (
 func (o *Order) SeedsOf(test string) []uint64 {
 	test, _, _ = strings.Cut(test, "/")
 	return slices.Concat(o.Seeds, o.TestSeeds[test])
+}
+
+// DefaultSeed returns the seed of a test or subtest for which none is given. It depends only on the name, so that a plain
+// "go test" repeats its runs.
+func DefaultSeed(test string) uint64 {
+	h := fnv.New64a()
+	h.Write([]byte(test))
+	return h.Sum64() % 1_000_000
 }
 
 // A Stretch is the part of a test that a diagram shows. Reading and watching take several times as long as the run

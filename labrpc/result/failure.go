@@ -88,6 +88,8 @@ type Failure struct {
 	Changes   []string `json:"changes,omitempty"`
 	Generated bool     `json:"generated,omitempty"` // Short is the story of the run itself, which was generated
 
+	Faults []trace.Kind `json:"faults,omitempty"` // those of the run; see [trace.Trace.Faults]
+
 	// Origin shows that the code of an earlier lab, on which the tested code builds, is wrong. See World.Blame.
 	Origin []string `json:"origin,omitempty"`
 

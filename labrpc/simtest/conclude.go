@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"path/filepath"
 	"slices"
+	"strings"
 	"time"
 
 	"distlabs/labrpc/course"
@@ -46,6 +47,7 @@ func (r *run) conclude(ended bool) {
 	res.Needed = switches.Needed()
 	if f := res.Failure; f != nil {
 		f.Again = cmp.Or(f.Again, again(r.order, res))
+		f.Faults = r.log.Trace().Faults()
 	}
 	if err := r.log.StreamErr(); err != nil {
 		res.Notes = append(res.Notes, result.Note{Rule: "Trace", Text: err.Error()})
@@ -149,7 +151,8 @@ func again(o *order.Order, r *result.Result) string {
 	if r.Lab == "" || byGoTest(o) {
 		return goTestCommand(o, r)
 	}
-	return fmt.Sprintf("%s replay %s %s %s", course.Command("."), r.Lab, r.Test, labFlags(o, r))
+	function, _, _ := strings.Cut(r.Test, "/") // a subtest can't run alone
+	return fmt.Sprintf("%s replay %s %s %s", course.Command("."), r.Lab, function, labFlags(o, r))
 }
 
 // labFlags returns the flags with which a lab command makes the same kind of run.

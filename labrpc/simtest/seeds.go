@@ -2,7 +2,6 @@ package simtest
 
 import (
 	"fmt"
-	"hash/fnv"
 	"os"
 	"testing"
 
@@ -19,7 +18,7 @@ func (p *process) seedFor(t *testing.T) uint64 {
 	case followed != nil:
 		seeds = []uint64{followed.Seed}
 	case p.order.Mode == order.Row:
-		seeds = []uint64{seedOfName(t.Name())}
+		seeds = []uint64{order.DefaultSeed(t.Name())}
 	default:
 		return p.seedOfRepetition(t)
 	}
@@ -41,19 +40,11 @@ func (p *process) seedFor(t *testing.T) uint64 {
 func (p *process) seedOfRepetition(t *testing.T) uint64 {
 	repetition := p.placeOf(t)
 	if repetition == 0 {
-		return seedOfName(t.Name())
+		return order.DefaultSeed(t.Name())
 	}
 	if repetition > p.announced { // a panic in a goroutine ends the process before a test can print its seed
 		p.announced = repetition
 		fmt.Fprintf(os.Stderr, "run %d of each test uses --sim.seed=%d\n", repetition+1, repetition)
 	}
 	return uint64(repetition)
-}
-
-// seedOfName returns a seed that depends only on the name of the test, so that a plain
-// "go test" repeats its runs.
-func seedOfName(test string) uint64 {
-	h := fnv.New64a()
-	h.Write([]byte(test))
-	return h.Sum64() % 1_000_000
 }

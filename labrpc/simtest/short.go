@@ -14,6 +14,7 @@ func (x *test) shorten(r *run) {
 	if events := r.log.Trace().Events; len(events) == 0 || events[0].ID != 1 {
 		return // the beginning is missing
 	}
+	x.faults = r.faults()
 	loud := silence()
 	a, short := x.answer(order.Request{Seed: r.result.Seed, Steps: r.steps(), Shrink: x.order.Shrink, Watch: true}, f)
 	loud()

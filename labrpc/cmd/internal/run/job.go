@@ -140,9 +140,15 @@ func (o *Outcome) collect() error {
 
 // showsMore reports whether the result of a subtest has failed, and is easier to follow than another one. The folders
 // of subtests have random names, so their order must not decide: a repetition must select the same subtest.
+//
+// By default, each subtest has its own seed, but a seed that is given applies to all of them. Such a seed was copied
+// from the failure of the subtest whose default it is, so that subtest comes first.
 func showsMore(a, b *result.Result) bool {
 	if a.Passed || b.Passed {
 		return !a.Passed
+	}
+	if isOwn := a.Seed == order.DefaultSeed(a.Test); isOwn != (b.Seed == order.DefaultSeed(b.Test)) {
+		return isOwn
 	}
 	return cmp.Or(cmp.Compare(a.Events, b.Events), cmp.Compare(a.Test, b.Test)) < 0
 }
