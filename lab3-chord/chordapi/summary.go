@@ -29,6 +29,22 @@ func init() {
 	trace.Describe("Torrent.Unchoke", UnchokeArgs{}, nil)
 	trace.Describe("Torrent.Choke", ChokeArgs{}, nil)
 	trace.Describe("Torrent.Request", RequestArgs{}, RequestReply{})
+
+	trace.Describe("Index.Register", RegisterArgs{}, nil)
+	trace.Describe("Index.Leave", LeaveArgs{}, nil)
+	trace.Describe("Index.Query", IndexQueryArgs{}, IndexQueryReply{})
+	trace.Describe("Library.Fetch", BlockArgs{}, BlockReply{})
+	trace.Describe("Servent.Connect", ConnectArgs{}, nil)
+	trace.Describe("Servent.Ping", ServentPingArgs{}, nil)
+	trace.Describe("Servent.Pong", ServentPongArgs{}, nil)
+	trace.Describe("Supernode.Publish", RegisterArgs{}, PublishReply{})
+	trace.Describe("Supernode.Search", SearchArgs{}, nil)
+	trace.Describe("Tracker.Announce", AnnounceArgs{}, AnnounceReply{})
+	trace.Describe("Trackerless.Track", AnnounceArgs{}, AnnounceReply{})
+	trace.Describe("Kademlia.Ping", HelloArgs{}, HelloReply{})
+	trace.Describe("Kademlia.FindNode", FindNodeArgs{}, FindNodeReply{})
+	trace.Describe("Kademlia.FindValue", FindValueArgs{}, FindValueReply{})
+	trace.Describe("Kademlia.Store", KeepArgs{}, nil)
 }
 
 // either returns yes if ok is true, and otherwise no.

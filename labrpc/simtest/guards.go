@@ -21,6 +21,7 @@ type guards struct {
 	budget       eventBudget
 	loops        loops
 	floods       flood.Detector
+	formats      formats
 	slowHandlers slowHandlers
 }
 

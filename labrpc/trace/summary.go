@@ -12,21 +12,23 @@ type messageType struct {
 	reply  bool
 }
 
-// described holds the types whose String methods describe messages. It only changes while
-// packages are initialised.
+// described holds the types of the labs' messages. It only changes while packages are initialised.
 var described = make(map[messageType]reflect.Type)
 
-// Describe registers the types whose String methods describe the messages of a method in diagrams and short runs, as in
-// "append 4–5 after 3 (term 2)". A program may send types of its own, if they include the same fields. reply may be
-// nil.
+// Describe registers the types of a method's messages. If they have String methods, these describe the messages in
+// diagrams and short runs, as in "append 4–5 after 3 (term 2)". A program may send types of its own, if they include the
+// same fields; otherwise its failures name the missing ones. reply may be nil.
 //
 // The package that defines the messages of a lab calls Describe when it is initialised.
-func Describe(method string, request, reply fmt.Stringer) {
+func Describe(method string, request, reply any) {
 	described[messageType{method, false}] = reflect.TypeOf(request)
 	if reply != nil {
 		described[messageType{method, true}] = reflect.TypeOf(reply)
 	}
 }
+
+// APIType returns the type that [Describe] has registered for the message of e, or nil.
+func (e *Event) APIType() reflect.Type { return described[messageType{e.Method, e.Reply}] }
 
 // labelMax is the largest size of a summary in a diagram, in bytes.
 const labelMax = 200
@@ -46,7 +48,11 @@ func (e *Event) Summary(max int) string {
 	}
 	text, known := "", false
 	if p, ok := e.Payload.(summarizer); ok {
-		text, known = p.Summary(described[messageType{e.Method, e.Reply}], payloadLimit)
+		like := e.APIType()
+		if like != nil && !like.Implements(reflect.TypeFor[fmt.Stringer]()) {
+			like = nil
+		}
+		text, known = p.Summary(like, payloadLimit)
 	} else {
 		text = e.Payload.Text(payloadLimit)
 	}
