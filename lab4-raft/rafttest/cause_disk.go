@@ -29,6 +29,12 @@ func acknowledgedUnsaved(e *trace.Event, m *serverView, r *request, n *entry) *t
 		m.id, r.from, about.Entry(m.id, n.index), n.term)
 }
 
+func acknowledgedUnsavedSnapshot(e *trace.Event, m *serverView, r *request) *trace.RuleError {
+	return Rules.BrokenAt(PersistBeforePromise, e,
+		"server %d acknowledged server %d's snapshot up to index %d before it was on disk",
+		m.id, r.from, about.Entry(m.id, r.index))
+}
+
 func keptConflict(e *trace.Event, m *serverView, r *request, n *entry, old entry) *trace.RuleError {
 	return Rules.BrokenAt(ConflictRemoved, e,
 		"server %d told server %d that it had stored the entry with index %d and term %d, but the entry at index %d "+

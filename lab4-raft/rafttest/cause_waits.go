@@ -52,6 +52,7 @@ func (c *Cluster) failWait(l lack) {
 		}
 	}
 	if l.rule == Agreement {
+		c.failIfSnapshotWasIgnored(l.among)
 		l.what = cmp.Or(c.executedElsewhere(l), l.what) + c.restarts(l.among)
 	}
 	w := c.causeOf(l)

@@ -118,10 +118,8 @@ func (s *view) checkInstalled(e *trace.Event, m *serverView, r *request) *trace.
 	t, ok := m.durable.termAt(r.index)
 	inLog := ok && t == r.indexOf
 	inSnapshot := m.durable.base >= r.index
-	if inLog || inSnapshot {
+	if inLog || inSnapshot || s.postponesVerdict(e, m, r) {
 		return nil
 	}
-	return Rules.BrokenAt(PersistBeforePromise, e,
-		"server %d acknowledged server %d's snapshot up to index %d before it was on disk",
-		m.id, r.from, about.Entry(m.id, r.index))
+	return acknowledgedUnsavedSnapshot(e, m, r)
 }

@@ -105,6 +105,19 @@ func TestJudgeOfPromises(t *testing.T) {
 			snapshot := install{Term: 1, LeaderId: 0, LastIncludedIndex: 3, LastIncludedTerm: 1, Data: []byte{3}}
 			s.exchange(0, 1, snapshot, taken{Term: 1}, nil)
 		}, rafttest.PersistBeforePromise},
+		{"a snapshot with a larger term is installed, but only the term is saved", func(s *history) {
+			s.elects(0, 1, 1)
+			c := s.request(0, 2, install{Term: 1, LeaderId: 0, LastIncludedIndex: 3, LastIncludedTerm: 1, Data: []byte{3}})
+			s.deliver(c)
+			s.save(2, func(d *saved) { d.CurrentTerm = 1 })
+			s.reply(c, taken{Term: 1})
+			s.restores(2, 3)
+		}, rafttest.PersistBeforePromise},
+		{"a snapshot with a larger term is ignored", func(s *history) {
+			s.elects(0, 1, 1)
+			snapshot := install{Term: 1, LeaderId: 0, LastIncludedIndex: 3, LastIncludedTerm: 1, Data: []byte{3}}
+			s.exchange(0, 2, snapshot, taken{Term: 1}, func() { s.save(2, func(d *saved) { d.CurrentTerm = 1 }) })
+		}, rafttest.NewerTermTakenUp},
 		{"a leader counts an entry that it has not saved", func(s *history) {
 			s.elects(0, 1, 1)
 			a := appends{Term: 1, LeaderId: 0, Entries: entries(1, 1)}

@@ -34,8 +34,8 @@ type CheckerOptions struct {
 // what a test writes to a disk.
 func NewCheckers(o CheckerOptions) []trace.Checker {
 	s := newView(o)
-	checks := []trace.CheckerFunc{s.checkTerms, s.checkVotes, s.checkLeaders, s.checkDisks, s.checkLogs,
-		s.checkRemovals, s.checkSnapshots, s.checkCommits, s.checkConfigs, s.checkApplied}
+	checks := []trace.CheckerFunc{s.checkUnsavedSnapshot, s.checkTerms, s.checkVotes, s.checkLeaders, s.checkDisks,
+		s.checkLogs, s.checkRemovals, s.checkSnapshots, s.checkCommits, s.checkConfigs, s.checkApplied}
 	if o.BlackBox {
 		checks = []trace.CheckerFunc{s.checkApplied}
 	}

@@ -31,6 +31,8 @@ type view struct {
 	applied     map[raftapi.Index]execution  // the first one at each index
 	passed      map[raftapi.Index]execution  // the first service that skipped an index
 
+	unsavedSnapshot *unsavedSnapshot // nil unless its verdict is postponed
+
 	// The current event. Fields that do not apply to it are nil.
 	sentRequest    *request    // a request that is sent
 	arrivedRequest *request    // a request that arrives
