@@ -28,6 +28,9 @@ type Facts struct {
 
 	// HasPanicked makes the variables suspects that are in the first line which the message names.
 	HasPanicked bool `json:"panicked,omitempty"`
+
+	// IsLoop keeps the history although the message names a line, because that line only repeats a request.
+	IsLoop bool `json:"loop,omitempty"`
 }
 
 // A Quote is a line of the student's code.

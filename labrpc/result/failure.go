@@ -150,6 +150,9 @@ func (f *Failure) Repeatable() bool {
 	return f.Cause == Violation || f.Cause == Panicked || f.Cause == Misuse
 }
 
+// HasHistory reports whether a watched repetition can show what the student's code did before the failure.
+func (f *Failure) HasHistory() bool { return f.Repeatable() || f.IsStall() || f.Rule == EndlessLoop }
+
 // IsSame reports whether a repetition has failed with the same rule, time and sentence. again may be nil.
 func (f *Failure) IsSame(again *Failure) bool {
 	return again != nil && f.Like(*again) && again.At == f.At && again.Text == f.Text

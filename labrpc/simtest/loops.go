@@ -66,9 +66,8 @@ func (l *loops) Observe(e *trace.Event) error {
 		l.downSince[e.Node] = 0
 	case e.Node >= 0 && (e.Kind == trace.Deliver || e.Kind == trace.Duplicate || e.Kind == trace.Timeout):
 		l.lastReceivedAt[e.Node] = e.At
-		if e.Reply {
-			l.reply[pairHash(e.To, e.From, e.Method)%uint64(len(l.reply))] = e
-		}
+	case e.Kind == trace.Send && e.Reply: // only this event holds the reply's content
+		l.reply[pairHash(e.To, e.From, e.Method)%uint64(len(l.reply))] = e
 	case e.Kind == trace.Drop && e.From >= 0 && e.To >= 0: // the classic network reports the loss to the caller
 		l.lastReceivedAt[e.From], l.lastReceivedAt[e.To] = e.At, e.At
 	case e.Kind == trace.Send && !e.Reply && e.From >= 0 && l.lastReceivedAt[e.From] == e.At:
@@ -126,5 +125,8 @@ func (l *loops) failure() *result.Failure {
 	repeats := l.often(fewRepeats / 2)
 	f := failure(result.Budget, result.EndlessLoop, diagnose.EndlessLoop(repeats, l.stacks()))
 	f.Evidence = []int64{repeats[0].Request.ID}
+	if reply := repeats[0].Reply; reply != nil {
+		f.Evidence = slices.Insert(f.Evidence, 0, reply.ID)
+	}
 	return f
 }

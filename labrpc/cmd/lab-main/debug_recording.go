@@ -124,6 +124,9 @@ func recordRun(ctx context.Context, j run.Job, past *pastFailure) (recording, er
 		o.Watch()
 		r.test = o.Best.Test
 		r.headline = o.Best.Failure.Headline()
+		if o.Rule == result.EndlessLoop {
+			r.remark = cannotBeReplayed
+		}
 	default:
 		r.remark = cannotBeReplayed
 	}

@@ -27,7 +27,8 @@ const (
 	whyPolling = "Do not poll for changes in a tight loop. Wait on a channel or a sync.Cond, or sleep for a few " +
 		"milliseconds in each iteration: " +
 		`for env.Sleep(10 * time.Millisecond) { … } (handout "Locks and calls")`
-	whyEndless = "A retry loop must end even if the expected reply never arrives. Wait between attempts, and stop " +
+	whyAnswered = "First check whether this reply is right."
+	whyEndless  = "A retry loop must end even if the expected reply never arrives. Wait between attempts, and stop " +
 		"when the node is killed: for env.Sleep(10 * time.Millisecond) { … } If you forward a message, make sure it " +
 		"stops eventually, for example by listing the nodes that have seen it. " +
 		`(handout "Locks and calls")`

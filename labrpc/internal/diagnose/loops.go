@@ -3,6 +3,7 @@ package diagnose
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"distlabs/labrpc/internal/flood"
@@ -22,18 +23,29 @@ type Repeat struct {
 
 // EndlessLoop explains a loop of calls that does not end. The most frequent request comes first.
 func EndlessLoop(repeats []Repeat, inside []goroutines.Goroutine) Explanation {
-	return Explanation{
-		Text:   fmt.Sprintf("endless loop of calls: %s.", repeats[0].describe(inside)),
-		Nodes:  []int{repeats[0].Request.From},
-		Detail: Repeats(repeats, inside)[1:],
+	r := repeats[0]
+	e := Explanation{
+		Text:   fmt.Sprintf("endless loop of calls: %s.", r.describe(inside)),
+		Nodes:  []int{r.Request.From},
+		Detail: []string{"The request: " + r.Request.Summary(mostContent)},
 		Why:    whyEndless,
 	}
+	if answer := r.answer(); answer != "" {
+		e.Detail = append(e.Detail, fmt.Sprintf("Node %d's last reply: %s", r.Request.To, answer))
+		e.Why = whyAnswered + " " + whyEndless
+	}
+	e.Detail = append(e.Detail, Repeats(repeats, inside)[1:]...)
+	return e
 }
 
 // Repeats lists repeated requests, and which of the called nodes are down.
 func Repeats(repeats []Repeat, inside []goroutines.Goroutine) (lines []string) {
 	for _, r := range repeats {
-		lines = append(lines, say.Sentence(r.describe(inside)))
+		text := r.describe(inside)
+		if answer := r.answer(); answer != "" {
+			text += ", and the last reply was " + answer
+		}
+		lines = append(lines, say.Sentence(text))
 		if r.DownSince > 0 {
 			lines = append(lines, fmt.Sprintf("Node %d has been down since %s.", r.Request.To, trace.Seconds(r.DownSince)))
 		}
@@ -41,26 +53,31 @@ func Repeats(repeats []Repeat, inside []goroutines.Goroutine) (lines []string) {
 	return atMost(lines)
 }
 
-// describe names the nodes, the method, the place in the student's code and the last reply. The goroutine that has sent
+// describe names the nodes, the method and the place in the student's code. The goroutine that has sent
 // the last request waits for its reply. If several of the node do, the most frequent place is the likeliest.
 func (r Repeat) describe(inside []goroutines.Goroutine) string {
 	e := r.Request
 	callers := slices.DeleteFunc(slices.Clone(inside), func(g goroutines.Goroutine) bool {
 		return !g.Calls() || g.Node >= 0 && g.Node != e.From
 	})
-	place, answer := "", ""
+	place := ""
 	if len(callers) > 0 {
 		place = " at " + goroutines.Usual(callers).Place()
 	}
-	if r.Reply != nil && r.Reply.Payload != nil {
-		answer = ", and the last reply was " + r.Reply.Payload.Text(mostAnswer)
-	}
-	return fmt.Sprintf("node %d has called %s on node %d%s %d times since %s, with the same arguments and without pausing%s",
-		e.From, e.Method, e.To, place, r.Times, trace.Seconds(r.Since), answer)
+	return fmt.Sprintf("node %d has called %s on node %d%s %d times since %s, with the same arguments and without pausing",
+		e.From, e.Method, e.To, place, r.Times, trace.Seconds(r.Since))
 }
 
-// mostAnswer is the largest size of a reply in a sentence, in bytes.
-const mostAnswer = 200
+// answer returns the content of the last reply, or "" if there is none.
+func (r Repeat) answer() string {
+	if r.Reply == nil || r.Reply.Payload == nil || strings.Trim(r.Reply.Payload.Text(mostContent), "&{}") == "" {
+		return ""
+	}
+	return strings.TrimPrefix(r.Reply.Summary(mostContent), "reply ")
+}
+
+// mostContent is the largest size of a message in a sentence, in bytes.
+const mostContent = 200
 
 // Flood explains a streak of requests that has flooded the network. sender is the name of their node.
 func Flood(sender string, route flood.Route, s flood.Streak, inside []goroutines.Goroutine) Explanation {

@@ -6,8 +6,10 @@ import (
 	"slices"
 	"strings"
 	"time"
+	"unicode"
 
 	"distlabs/labrpc/internal/fields"
+	"distlabs/labrpc/internal/say"
 	"distlabs/labrpc/internal/screen"
 	"distlabs/labrpc/result"
 	"distlabs/labrpc/trace"
@@ -85,11 +87,11 @@ func earlierFirst(a, b Act) int {
 }
 
 // actsOf returns the acts of a node until a time, the most important first: the last change of each variable and the
-// last request, reply and printed line, and then earlier printed lines.
+// last requests, reply and printed line, and then earlier printed lines.
 func (r *Run) actsOf(node int, until time.Duration) []Act {
 	printed := r.printedBy(node, until)
 	last := min(1, len(printed))
-	messages := slices.Concat(r.lastRequestOf(node, until), r.lastReplyOf(node, until))
+	messages := slices.Concat(r.requestsOf(node, until), r.lastReplyOf(node, until))
 	all := slices.Concat(r.lastChangesOf(node, until), messages, printed[:last])
 	for i := range all {
 		all[i].order = i
@@ -127,16 +129,20 @@ func latestAndRarest(acts []Act) (ordered []Act) {
 	return ordered
 }
 
-// A routine counts, by name, in how many groups each function has made a change and each variable has changed.
-type routine struct{ functions, variables map[string]int }
+// A routine counts, by name, in how many groups each function has made a change and each variable has changed, and
+// the setbacks of each variable.
+type routine struct{ functions, variables, setbacks map[string]int }
 
 func routineOf(groups []fields.Group) routine {
-	r := routine{functions: make(map[string]int), variables: make(map[string]int)}
+	r := routine{functions: make(map[string]int), variables: make(map[string]int), setbacks: make(map[string]int)}
 	for _, g := range groups {
 		functions, variables := make(map[string]bool), make(map[string]bool)
 		for _, c := range g.Changes {
 			if !c.IsTrivial {
 				functions[c.Place.Func], variables[c.Variable()] = true, true
+			}
+			if c.IsSetback() {
+				r.setbacks[c.Variable()]++
 			}
 		}
 		for name := range functions {
@@ -149,12 +155,17 @@ func routineOf(groups []fields.Group) routine {
 	return r
 }
 
-// timesOf returns how usual a change is: the average of the counts for its function and its variable.
+// timesOf returns how usual a change is: the average of the counts for its function and its variable. A setback
+// is compared only with the variable's other setbacks.
 func (r routine) timesOf(c fields.Change) int {
-	if c.Place.Func == "" {
-		return r.variables[c.Variable()]
+	times := r.variables[c.Variable()]
+	if c.Place.Func != "" {
+		times = (times + r.functions[c.Place.Func]) / 2
 	}
-	return (r.functions[c.Place.Func] + r.variables[c.Variable()]) / 2
+	if c.IsSetback() {
+		return min(times, r.setbacks[c.Variable()]-1)
+	}
+	return times
 }
 
 // lastChangesOf returns the last change of each variable of a node until a time, in their order. A long wait then
@@ -193,17 +204,48 @@ func (r *Run) lastChangesOf(node int, until time.Duration) (acts []Act) {
 	return acts
 }
 
-// lastRequestOf returns the last request of a node until a time, if there is one.
-func (r *Run) lastRequestOf(node int, until time.Duration) []Act {
-	names := r.Names
-	requests := r.Requests
-	for i, q := range slices.Backward(requests) {
-		if q.From == node && q.At <= until && q.To >= 0 && q.To < len(names) {
-			text := fmt.Sprintf("sends %s to %s%s", methodOf(q.Method), names[q.To], calledBy(q.Places))
-			times := countOf(requests[:i+1], func(other fields.Request) bool {
-				return other.From == node && other.Method == q.Method
-			})
-			return []Act{{Row: result.Row{Text: text, Place: q.Places[0]}, Moment: q.Moment, times: times}}
+// requestsOf returns the last request of a node until a time, and the last one that the failure names.
+func (r *Run) requestsOf(node int, until time.Duration) (acts []Act) {
+	sent := slices.DeleteFunc(slices.Clone(r.Requests), func(q fields.Request) bool {
+		return q.From != node || q.At > until || q.To < 0 || q.To >= len(r.Names)
+	})
+	if len(sent) == 0 {
+		return nil
+	}
+	actOf := func(q fields.Request, times int) Act {
+		text := fmt.Sprintf("sends %s to %s%s", methodOf(q.Method), r.Names[q.To], calledBy(q.Places))
+		return Act{Row: result.Row{Text: text, Place: q.Places[0]}, Moment: q.Moment, times: times}
+	}
+	last := sent[len(sent)-1]
+	if named := r.namedRequest(sent); named != nil {
+		acts = append(acts, actOf(*named, -1)) // rarer than any other act
+		if named.Method == last.Method && named.At == last.At {
+			return acts
+		}
+	}
+	return append(acts, actOf(last, countOf(sent, func(q fields.Request) bool { return q.Method == last.Method })))
+}
+
+// namedRequest returns the last of a node's requests that the failure cites, or nil. Many tests cite nothing, so it
+// otherwise returns the last one that the sentence mentions: by its method, or by its receiver and the method's last
+// word, as in "asked server 2 for its vote".
+func (r *Run) namedRequest(sent []fields.Request) *fields.Request {
+	for _, e := range slices.Backward(r.Evidence) {
+		cited := r.requestOf(e.Call)
+		for _, q := range slices.Backward(sent) {
+			if cited != nil && q.From == cited.From && q.To == cited.To && q.Method == cited.Method && q.At <= cited.At {
+				return &q
+			}
+		}
+	}
+	words := strings.FieldsFunc(r.Failure.Text, func(c rune) bool { return !unicode.IsLetter(c) })
+	receivers := say.NodesIn(r.Failure.Text, r.Names)
+	for _, q := range slices.Backward(sent) {
+		method := methodOf(q.Method)
+		noun := strings.ToLower(method[max(0, strings.LastIndexFunc(method, unicode.IsUpper)):])
+		isSpelt := slices.Contains(words, method) || slices.Contains(words, strings.ToUpper(method))
+		if isSpelt || slices.Contains(words, noun) && slices.Contains(receivers, q.To) {
+			return &q
 		}
 	}
 	return nil

@@ -22,6 +22,14 @@ func TestWhichActsAFailureShows(t *testing.T) {
 		change := fields.Change{Field: field, Old: "0", New: value, Place: at("set")}
 		return fields.Group{At: ms * time.Millisecond, Event: int64(ms), Node: node, Changes: []fields.Change{change}}
 	}
+	moves := func(ms time.Duration, from, to string) fields.Group {
+		g := sets(0, ms, "n", to)
+		g.Changes[0].Old = from
+		return g
+	}
+	sends := func(ms time.Duration, method string) fields.Request {
+		return fields.Request{At: ms * time.Millisecond, To: 1, Method: method, Places: []stack.Frame{at("set")}}
+	}
 	prints := func(id int64, text string) trace.Event { return trace.Event{ID: id, Kind: trace.LogLine, Text: text} }
 	for _, c := range []struct {
 		name string
@@ -31,6 +39,18 @@ func TestWhichActsAFailureShows(t *testing.T) {
 		name: "only the last change of each variable",
 		run:  Run{Changes: []fields.Group{sets(0, 1, "term", "1"), sets(0, 2, "vote", "5"), sets(0, 3, "term", "2")}},
 		want: []string{"a: vote 0 → 5", "a: term 0 → 2"},
+	}, {
+		name: "a value that was cleared just before it was set again",
+		run:  Run{Changes: []fields.Group{moves(1, "-1", "1"), moves(2, "1", "-1"), moves(3, "-1", "2")}},
+		want: []string{"a: n 1 → -1", "a: n -1 → 2"},
+	}, {
+		name: "the setback of a number that otherwise grows",
+		run:  Run{Changes: []fields.Group{moves(1, "0", "5"), moves(2, "5", "3"), moves(3, "3", "4"), moves(4, "4", "6")}},
+		want: []string{"a: n 5 → 3", "a: n 4 → 6"},
+	}, {
+		name: "the request that the sentence names, and the last one",
+		run:  Run{Requests: []fields.Request{sends(1, "N.Ping"), sends(2, "N.AskVote"), sends(3, "N.Ping")}},
+		want: []string{"a: sends AskVote to b", "a: sends Ping to b"},
 	}, {
 		name: "nothing of other nodes, or after the failure",
 		run:  Run{Changes: []fields.Group{sets(0, 1, "term", "1"), sets(1, 2, "term", "7"), sets(0, 11, "term", "2")}},
@@ -51,6 +71,7 @@ func TestWhichActsAFailureShows(t *testing.T) {
 			r := c.run
 			r.Names, r.Nodes, r.IsWatched = []string{"a", "b"}, []int{0, 1}, true
 			r.Failure = &result.Failure{Cause: result.Violation, Nodes: []int{0}, At: 10 * time.Millisecond}
+			r.Failure.Text = "a sent AskVote twice"
 			var shown []string
 			for _, a := range r.Acts() {
 				shown = append(shown, strings.TrimSuffix(screen.Sentence(&a.Row), " (node.go:3, in set)"))

@@ -57,13 +57,14 @@ type Schedule interface {
 // Select returns the facts of a watched run that has failed, or nil.
 func (r *Run) Select() *result.Facts {
 	f := r.Failure
-	if !r.IsWatched || f == nil || !f.Repeatable() && !f.IsStall() {
+	if !r.IsWatched || f == nil || !f.HasHistory() {
 		return nil
 	}
 	facts := &result.Facts{
 		Heading:     "The last changes and requests in your code:",
 		Statement:   trace.StatementOf(f.Rule, f.Why),
 		HasPanicked: f.Cause == result.Panicked,
+		IsLoop:      f.Rule == result.EndlessLoop,
 	}
 	if until := r.shownUntil(); until < f.At {
 		facts.Heading = fmt.Sprintf("The last changes and requests in your code until %s:", trace.Seconds(until))

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strconv"
 
 	"distlabs/labrpc/stack"
 )
@@ -47,6 +48,19 @@ func (c Change) String() string {
 
 func (c Change) isRemoval() bool { return c.New == "" }
 
+// IsSetback reports whether the change has cleared a value, or made a number or a length smaller.
+func (c Change) IsSetback() bool {
+	if c.IsTime || c.IsTrivial || c.Old == c.New || c.Old == "" {
+		return false
+	}
+	from, fromErr := strconv.ParseInt(c.Old, 10, 64)
+	to, toErr := strconv.ParseInt(c.New, 10, 64)
+	if fromErr == nil && (toErr == nil || c.IsLength) {
+		return to < from
+	}
+	return c.New == "false" || c.New == "nil" || c.New == `""`
+}
+
 // Variable returns the field without its indexes: "next[]".
 func (c Change) Variable() string { return withoutIndexes(c.Field) }
 
@@ -55,18 +69,31 @@ func (c Change) LastName() string { return lastName(index.ReplaceAllString(c.Fie
 
 // LastOfEach returns the groups of one node with only the last change of each variable. If a group has changed several
 // elements of a variable, it keeps them all. The removal of an element does not hide the change before it, because an
-// operation that ends would otherwise erase what it has done. The selection does not depend on the names of fields.
+// operation that ends would otherwise erase what it has done. Nor does a change hide the setback just before it, which
+// may have made it possible, or the last setback of a variable that otherwise grows. The selection does not depend on
+// the names of fields.
 func LastOfEach(groups []Group) (last []Group) {
 	changed := make(map[string]bool)
 	removed := make(map[string]bool)
+	setBack := make(map[string]bool)
+	later := make(map[string]int) // the number of later changes, by field
+	grows := growing(groups)
 	for _, g := range slices.Backward(groups) {
 		if !g.IsVisible() {
 			continue
 		}
-		g.Changes = slices.DeleteFunc(slices.Clone(g.Changes), func(c Change) bool {
+		all := g.Changes
+		g.Changes = slices.DeleteFunc(slices.Clone(all), func(c Change) bool {
+			if c.IsSetback() && !setBack[c.Variable()] && (later[c.Field] == 1 || grows[c.Variable()] && !g.Restart) {
+				return false
+			}
 			return c.IsTrivial || changed[c.Variable()] || c.isRemoval() && removed[c.Variable()]
 		})
+		for _, c := range all {
+			later[c.Field]++
+		}
 		for _, c := range g.Changes {
+			setBack[c.Variable()] = setBack[c.Variable()] || c.IsSetback()
 			if c.isRemoval() {
 				removed[c.Variable()] = true
 			} else {
@@ -79,6 +106,30 @@ func LastOfEach(groups []Group) (last []Group) {
 	}
 	slices.Reverse(last)
 	return last
+}
+
+// growthPerSetback is how many other changes a growing variable has for each setback, at least.
+const growthPerSetback = 3
+
+// growing returns the variables that rarely have a setback, except at a restart.
+func growing(groups []Group) map[string]bool {
+	balance := make(map[string]int)
+	for _, g := range groups {
+		for _, c := range g.Changes {
+			switch {
+			case g.Restart || g.First || c.IsTrivial:
+			case c.IsSetback():
+				balance[c.Variable()] -= growthPerSetback
+			default:
+				balance[c.Variable()]++
+			}
+		}
+	}
+	grows := make(map[string]bool)
+	for variable, n := range balance {
+		grows[variable] = n >= 0
+	}
+	return grows
 }
 
 // IsVisible reports whether the group has a change that the screen may show.

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"distlabs/labrpc/internal/fields"
 	"distlabs/labrpc/result"
 	"distlabs/labrpc/trace"
 )
@@ -168,7 +169,7 @@ func (s Screen) tableOf(isShown func(row int) bool) (t table) {
 				t.node = max(t.node, length(r.Node))
 				place = max(place, length(t.place(r)))
 				if !r.IsStep() && longestText < narrowestText {
-					longestText = max(longestText, length(strings.Join(s.Code.texts(r), ", ")))
+					longestText = max(longestText, length(strings.Join(textsOf(r), ", ")))
 				}
 			}
 		}
@@ -215,11 +216,32 @@ func (t *table) fit(heights []int, spare int) {
 	}
 }
 
-// texts joins the texts of an act in at most a number of rows.
-func (t table) texts(r *result.Row, most int) (rows []string) {
-	all := t.Code.texts(r)
+// texts joins the texts of an act in at most a number of rows. If they don't all fit, the setbacks come first, because
+// most rules are violated by losing something.
+func (t table) texts(r *result.Row, most int) []string {
+	rows, areAll := t.joined(textsOf(r), most)
+	if areAll {
+		return rows
+	}
+	weight := func(c fields.Change) int {
+		switch {
+		case !c.IsSetback():
+			return 0
+		case c.IsLength:
+			return 2
+		}
+		return 1
+	}
+	sorted := *r
+	sorted.Changes = slices.Clone(r.Changes)
+	slices.SortStableFunc(sorted.Changes, func(a, b fields.Change) int { return weight(b) - weight(a) })
+	rows, _ = t.joined(textsOf(&sorted), most)
+	return rows
+}
+
+func (t table) joined(all []string, most int) (rows []string, areAll bool) {
 	if len(all) == 1 {
-		return wrap(all[0], t.text, most)
+		return wrap(all[0], t.text, most), true
 	}
 	for _, text := range all {
 		switch last := len(rows) - 1; {
@@ -227,12 +249,12 @@ func (t table) texts(r *result.Row, most int) (rows []string) {
 			rows[last] += ", " + text
 		case len(rows) == most:
 			rows[last] = cut(rows[last]+", "+text, t.text)
-			return rows
+			return rows, false
 		default:
 			rows = append(rows, cut(text, t.text))
 		}
 	}
-	return rows
+	return rows, true
 }
 
 // act returns the rows of an act.

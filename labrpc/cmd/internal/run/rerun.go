@@ -112,7 +112,7 @@ func (o *Outcome) Shortened() *Outcome {
 // CanBeWatched reports whether a repetition can explain the recorded failure.
 func (o *Outcome) CanBeWatched() bool {
 	f := o.Failure()
-	return !o.Job.Realtime && !o.Job.Race && (f.Repeatable() || f.IsStall())
+	return !o.Job.Realtime && !o.Job.Race && f.HasHistory()
 }
 
 // mostToRepeatUnread is the processor time up to which a repetition that has failed differently is made once more.
