@@ -27,6 +27,15 @@ func repeat(l *loops, most int, pause time.Duration, before func()) int {
 	return most
 }
 
+func TestTheTraceOfALoopIsLimited(t *testing.T) {
+	events := make([]trace.Event, 3*mostRunawayEvents)
+	events[len(events)-1].Kind = trace.Violation
+	kept := eventsToWrite(events, &result.Failure{Cause: result.Budget})
+	require.Len(t, kept, mostRunawayEvents)
+	require.Equal(t, trace.Violation, kept[len(kept)-1].Kind)
+	require.Len(t, eventsToWrite(events, &result.Failure{Cause: result.Violation}), len(events))
+}
+
 func TestOnlyEndlessLoopsAreStopped(t *testing.T) {
 	byNode := goroutines.Parse("goroutine 8 [chan receive (durable), synctest bubble 7] {node: 1}:\n" +
 		"distlabs/labrpc.(*ClientEnd).Call(0xc000, {0x1, 0x2})\n\t/course/labrpc/call.go:12 +0x1\n" +

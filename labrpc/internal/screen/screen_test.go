@@ -342,3 +342,33 @@ func TestALongStoryKeepsItsVariables(t *testing.T) {
 	}, s.history(5))
 	require.Equal(t, "    0.000s  start", s.history(22)[0])
 }
+
+func TestACrowdedRowKeepsWhatShrank(t *testing.T) {
+	row := leads
+	for i := range 20 {
+		row.Changes = append([]fields.Change{{Field: fmt.Sprint("counter", i), Old: "0", New: "1"}}, row.Changes...)
+	}
+	require.Contains(t, Screen{Facts: result.Facts{Rows: []result.Row{row}}, Width: 80}.String(), "len(log) 1 → 0")
+}
+
+func TestEnumerationsHaveNamesWhereverTheyAreAssigned(t *testing.T) {
+	const text = `package toy
+type Phase int
+const Idle, Busy Phase = 0, 1
+const (
+	follower = iota
+	candidate
+	leader
+)
+type Node struct{ phase Phase; role, term int }
+func (n *Node) set(p Phase, role int) { n.phase, n.role = p, role }
+func (n *Node) leads() bool { return n.role == leader }
+`
+	packages := map[string]*source.Package{"lab1-toy": source.New(map[string][]byte{"node.go": []byte(text)})}
+	row := result.Row{Node: "node 0"}
+	for _, field := range []string{"phase", "role", "term"} {
+		row.Changes = append(row.Changes, fields.Change{Field: field, Old: "0", New: "1"})
+	}
+	s := Screen{Facts: result.Facts{Rows: []result.Row{row}}, Code: Code{Lab: "lab1-toy", Packages: packages}, Width: 100}
+	require.Contains(t, s.String(), "phase Idle → Busy, role follower → candidate, term 0 → 1")
+}
