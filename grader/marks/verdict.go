@@ -104,8 +104,9 @@ type Outcome struct {
 	// affect the verdict, and are not stored.
 	Unrepeated []Failure `json:"-"`
 
-	Counts map[string]int64 `json:"-"`          // see simtest.World.Count
-	Costs  *result.Costs    `json:",omitempty"` // see simtest.World.Measured
+	Counts   map[string]int64 `json:"-"`          // see simtest.World.Count
+	Costs    *result.Costs    `json:",omitempty"` // see simtest.World.CompareCosts
+	Measured []string         `json:",omitempty"` // see simtest.World.Measured
 }
 
 // ConfigOf returns the settings of the run that had one of the Failures.

@@ -48,6 +48,7 @@ func (c *Course) Check(run marks.Run, lab *marks.Lab, p *Ending) marks.Outcome {
 		o.Hash += r.Hash
 		o.Notes = append(o.Notes, r.Notes...)
 		o.Costs = cmp.Or(o.Costs, r.Costs)
+		o.Measured = append(o.Measured, r.Measured...)
 		for name, n := range r.Counts {
 			o.Counts[name] += n
 		}

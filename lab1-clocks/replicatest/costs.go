@@ -28,7 +28,7 @@ const (
 
 // costTable holds the rows of the course's three designs. A test of the course checks that they are current.
 var costTable = result.Costs{
-	Caption: "For each write; while idle; and for a dead server that misses 30 writes:",
+	Caption: "Three columns for one write, one for idling, two for 30 missed writes:",
 	Measures: []result.Measure{
 		{Column: "spread ms"},
 		{Column: "requests"},
@@ -105,7 +105,7 @@ func (c *Cluster) MeasureCosts() {
 	table := costTable
 	idleRate := idle.Bytes / idle.Duration.Seconds()
 	table.Own = []float64{float64(spread.Milliseconds()), requests, bytes / 1000, idleRate / 1000, kept / 1000, sent / 1000}
-	c.Measured(table)
+	c.CompareCosts(table)
 }
 
 // measureIdle measures and checks the idle servers, which sent smallRate bytes a second when they had only one key. It

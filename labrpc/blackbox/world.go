@@ -7,7 +7,7 @@
 //	server.Put("x", "1")
 //	w.Record(env, "call", "Put(x, 1) returned", func(e *trace.Event) *trace.RuleError { return history.end(e) })
 //
-// [World.WorkOf] measures what a design costs, and [simtest.World.Measured] compares it with other designs.
+// [World.WorkOf] measures what a design costs, and [simtest.World.CompareCosts] compares it with other designs.
 package blackbox
 
 import (

@@ -38,8 +38,9 @@ type Result struct {
 	Used       time.Duration `json:"used_ns"`    // processor time, which other programs on the machine hardly change
 	Events     int64         `json:"events"`     // the number of events
 
-	Counts map[string]int64 `json:"counts,omitempty"` // see World.Count
-	Costs  *Costs           `json:"costs,omitempty"`  // see World.Measured
+	Counts   map[string]int64 `json:"counts,omitempty"`   // see World.Count
+	Costs    *Costs           `json:"costs,omitempty"`    // see World.CompareCosts
+	Measured []string         `json:"measured,omitempty"` // see World.Measured
 
 	Hash string `json:"hash"` // a hash of the events, to compare runs
 

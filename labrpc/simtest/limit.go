@@ -75,14 +75,14 @@ func (w *World) KillService(rule string, node labrpc.NodeID, service any) {
 // Limits are the limits of a run: Virtual and Real time, and the number of Events. Zero means the default.
 type Limits = order.Limits
 
-var defaultLimits = Limits{Virtual: 10 * time.Minute, Real: time.Minute, Events: 5_000_000}
+var defaultOrderLimits = Limits{Virtual: 10 * time.Minute, Real: time.Minute, Events: 5_000_000}
 
 // wallClock limits a run in real time, unless the order has a limit.
 const wallClock = 10 * time.Second
 
 // limitsOf returns the limits of a run. The order takes precedence over the test, and the test over the defaults.
 func limitsOf(o *order.Order, test Limits) Limits {
-	l := test.Over(defaultLimits)
+	l := test.Over(defaultOrderLimits)
 	if o.RealTime {
 		l.Real = min(l.Real, wallClock)
 	}

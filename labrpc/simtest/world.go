@@ -221,9 +221,16 @@ func (w *World) Stuck(id labrpc.NodeID) []string {
 	return diagnose.Where(int(id), w.run.mine(), true)
 }
 
-// Measured records what a design costs. If the run passes, "lab test" and the student's report show the table, and
-// the class page compares everybody's rows.
-func (w *World) Measured(costs result.Costs) {
+// Measured records a few lines of measurements that earn no points. If the run passes, "lab test" and the student's
+// report show them.
+func (w *World) Measured(lines []string) {
+	w.run.verdict.mu.Lock()
+	defer w.run.verdict.mu.Unlock()
+	w.run.result.Measured = lines
+}
+
+// CompareCosts is like [World.Measured] for what a design costs. The class page also compares everybody's numbers.
+func (w *World) CompareCosts(costs result.Costs) {
 	w.run.verdict.mu.Lock()
 	defer w.run.verdict.mu.Unlock()
 	w.run.result.Costs = &costs

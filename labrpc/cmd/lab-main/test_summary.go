@@ -75,7 +75,7 @@ func (t *testCommand) printSummary(passed bool) {
 func (t *testCommand) printMeasurements() {
 	for _, o := range t.ran {
 		if o.Passed && o.Best != nil {
-			for _, line := range o.Best.Costs.Lines() {
+			for _, line := range append(o.Best.Costs.Lines(), o.Best.Measured...) {
 				t.term.Printf("%s\n", line)
 			}
 		}
