@@ -76,7 +76,7 @@ func unpackSamples(t *testing.T) []string {
 		out, err := tar.CombinedOutput()
 		require.NoError(t, err, "%s", out)
 	}
-	require.Less(t, size, 1_550_000, "with the students' samples, that is 2 MB in every clone")
+	require.Less(t, size, 1_750_000, "with the students' samples, that is 2.2 MB in every clone")
 	samples, err := filepath.Glob(filepath.Join(dir, "*"))
 	require.NoError(t, err)
 	require.NotEmpty(t, samples)

@@ -55,6 +55,8 @@ func TestMistakesInFreeDaysAndMarkedWork(t *testing.T) {
 		{"style:", "=1+1:", "can't be the name"},
 		{"style: {points: 10}", "style: {bonus: true}", "needs its points"},
 		{"style: {points: 10}", "style: {points: 10, deadline: 2027-03-09}", "due together with a tested part"},
+		{"style: {points: 10}", "style: {points: 10, file: ../DESIGN.md}", "directly in the lab's folder"},
+		{"style: {points: 10}", "style: {points: 10, file: a.md}\n      plan: {points: 5, file: A.pdf}", "can't be told apart"},
 		{"80, weight: 2", "80", "needs a weight"},
 	} {
 		_, err := parse(strings.Replace(termSample, test.old, test.with, 1))
