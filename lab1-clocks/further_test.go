@@ -53,6 +53,24 @@ func TestFurtherServerIsDown1A(t *testing.T) {
 	})
 }
 
+// The server is down for four hours. Depending on the seed, the clock is a bad one, or a very good one that is slewed as
+// slowly as on Unix. The correction must finish, and Bound must keep up with the drift.
+func TestFurtherLongOutage1A(t *testing.T) {
+	type rates struct{ drift, slew float64 }
+	clock := simtest.Vary(t, rates{drift: 2.4e-6, slew: 0.0004}, rates{drift: 1e-3, slew: 0.1})
+	runSite(t, clockstest.Physical{
+		Clients:    []clockstest.Hardware{{Ahead: -5 * ms, Drift: clock.drift}},
+		Discipline: clocksapi.Discipline{Drift: clock.drift, MaxRTT: ms, MaxSkew: 10 * ms, Slew: clock.slew},
+		Virtual:    5 * time.Hour,
+	}, func(s *clockstest.Site) {
+		estimate := s.Client(1).MustSync()
+		s.Net().Crash(0)
+		s.Watch(5*time.Minute, 30*time.Second)
+		s.Client(1).Settle(estimate)
+		s.Watch(4*time.Hour, 20*time.Minute)
+	})
+}
+
 // After the first round all clocks agree, so a second round must not change them. The averager
 // must compare the readings with its adjusted clock, not with its hardware clock. Machine 3 is down
 // until the third round, which must adjust every clock again.

@@ -9,6 +9,7 @@ type knownFailure struct {
 // knownFailures lists the mutants for which TestCostlyStudentsFindMutants would otherwise search for seconds. Run that
 // test with -v to see the times and the failing runs. An outdated entry only costs time, because the search follows.
 var knownFailures = map[string]knownFailure{
+	"E123-election-travels-a-hundred-hops":                {test: "TestFurtherLargeRing2C", seed: 4},
 	"E76-asks-only-whether-the-holder-is-up":              {test: "TestFurtherTwoCoordinators2D"},
 	"F16-deposed-leader-never-runs":                       {test: "TestFurtherGenerated4A", seed: 1},
 	"F17-commit-index-goes-back":                          {test: "TestFurtherGenerated4B"},
