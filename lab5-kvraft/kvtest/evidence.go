@@ -10,6 +10,7 @@ import (
 	"distlabs/lab4-raft/raftapi"
 	"distlabs/lab4-raft/rafttest"
 	"distlabs/labrpc"
+	"distlabs/labrpc/about"
 	"distlabs/labrpc/trace"
 )
 
@@ -132,7 +133,8 @@ func tryFastReads(last func() raftapi.Index, read func()) *trace.RuleError {
 		}
 	}
 	return neverSeen(ReadsNeedNoEntry,
-		"a client sent Get(first) %d times, and the log grew each time, although Options.FastReads is set", readAttempts)
+		"a client sent %v %d times, and the log grew each time, although Options.FastReads is set",
+		inLogs(about.EveryNode, Get("first")), readAttempts)
 }
 
 // ReadFromDeposedLeader cuts off the leader, changes a key on the other servers, and reads the key from the old leader
