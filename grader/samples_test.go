@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"io"
+	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -253,6 +254,26 @@ func TestWithoutOtherLabs(t *testing.T) {
 	raft, err := filepath.Glob(filepath.Join(out, lab.Dir, "*", "election.go"))
 	require.NoError(t, err)
 	require.NotEmpty(t, raft)
+}
+
+// Code for part 5E may be in a file that has the name of 5R's stub. The tests must still get that stub.
+func TestOwnFileWithTheNameOfALaterStub(t *testing.T) {
+	course := theCourse(t)
+	lab, err := marks.FindLab(course.Labs, "lab5-kvraft")
+	require.NoError(t, err)
+	files, err := course.Reference(lab)
+	require.NoError(t, err)
+	sub, err := course.Read(sourceOf(t, "ada", files), lab)
+	require.NoError(t, err)
+	require.Empty(t, sub.StandIns)
+
+	maps.DeleteFunc(files, func(name string, _ []byte) bool { return strings.HasPrefix(name, "group") })
+	files["group.go"] = files["shards.go"]
+	delete(files, "shards.go")
+	sub, err = course.Read(sourceOf(t, "ben", files), lab)
+	require.NoError(t, err)
+	require.Equal(t, []string{"group.go"}, sub.StandIns)
+	require.Equal(t, files["group.go"], sub.Files["own-group.go"])
 }
 
 // sourceOf writes the files of a student into a new folder.

@@ -14,6 +14,7 @@ import (
 	"distlabs/grader/internal/fault"
 	"distlabs/grader/internal/stubs"
 	"distlabs/grader/marks"
+	"distlabs/labrpc/course"
 	"distlabs/labrpc/source"
 )
 
@@ -87,6 +88,9 @@ func (c *Course) read(from intake.Source, lab *marks.Lab) (*intake.Submission, e
 			sub.LeftOut = append(sub.LeftOut, marks.LeftOut{Path: name, Why: why})
 			sub.Excluded[name] = text
 		default:
+			if isNamesake(owner, text, stubFiles[lab.Named(owner, base)]) {
+				base = "own-" + base
+			}
 			file := buildable(base, sub.Files, func(name string) string { return lab.Named(owner, name) })
 			sub.Files[file] = text
 			sub.Paths[file] = name
@@ -216,6 +220,16 @@ func workElsewhere(from intake.Source, dir string, places, late []string) (warni
 		warnings = append(warnings, fmt.Sprintf(text, dir, strings.Join(places, ", ")))
 	}
 	return warnings
+}
+
+// isNamesake reports whether a student's file only happens to have the name of a stub that a later release added. The
+// tests need that stub to compile, so the file must not replace it.
+func isNamesake(lab *marks.Lab, text, stub []byte) bool {
+	if !slices.ContainsFunc(source.MarkedParts(string(stub)), course.Find(lab.Dir).WasAddedLater) {
+		return false
+	}
+	own, stubs := source.Declared(text), source.Declared(stub)
+	return len(own) > 0 && !slices.ContainsFunc(own, func(name string) bool { return slices.Contains(stubs, name) })
 }
 
 // buildable returns a unique name under which a file can be compiled. It replaces the characters that the go
