@@ -45,7 +45,7 @@ func TestAMissingFieldExplainsAFailureButNeverCausesOne(t *testing.T) {
 			r, _ := x.run(1, nil)
 			require.Equal(t, fails, r.verdict.failed(), name)
 			if fails {
-				require.Contains(t, r.verdict.failure.Detail[0], "Stamped lacks Term", name)
+				require.Contains(t, r.verdict.failure.Detail[0], `"Stamped" lacks Term`, name)
 			}
 		}
 	}

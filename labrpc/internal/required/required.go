@@ -105,7 +105,7 @@ func advise(l *layout, api reflect.Type, optional []string, isOutermost bool) st
 	}
 	text := "The likely cause: your struct"
 	if l.name != "" {
-		text += " " + l.name
+		text += fmt.Sprintf(" %q", l.name)
 	}
 	text += fmt.Sprintf(" lacks %s from %s, so the tests read zero instead.", say.Series(names), api)
 	if holder != "" {

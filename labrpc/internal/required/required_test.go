@@ -51,9 +51,9 @@ func TestMissingFields(t *testing.T) {
 	}{
 		{API{}, nil},
 		{Extended{}, nil},
-		{Embeds{}, []string{"Embeds lacks Term from required.API", "such as Header", "itself: Term int"}},
-		{Misspelt{}, []string{"Misspelt lacks Term from required.API, so the tests read zero instead. Write"}},
-		{EmbedsInEntries{}, []string{"OwnEntry lacks Term from required.Entry", "such as Header"}},
+		{Embeds{}, []string{`"Embeds" lacks Term from required.API`, "such as Header", "itself: Term int"}},
+		{Misspelt{}, []string{`"Misspelt" lacks Term from required.API, so the tests read zero instead. Write`}},
+		{EmbedsInEntries{}, []string{`"OwnEntry" lacks Term from required.Entry`, "such as Header"}},
 	} {
 		var ours, standard bytes.Buffer
 		require.NoError(t, labgob.NewEncoder(&ours).Encode(c.value))
