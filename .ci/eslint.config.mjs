@@ -26,7 +26,6 @@ const exempt = [
   "labrpc/stage/page/elements.js",
   "labrpc/stage/page/fields.js",
   "labrpc/stage/page/focus.js",
-  "labrpc/stage/page/marks.js",
   "labrpc/stage/page/player.js",
   "labrpc/stage/page/rows.js",
   "labrpc/stage/page/scene.js",
@@ -54,4 +53,5 @@ export default [
   js.configs.recommended,
   // A page's scripts share one scope. Name what a file uses or provides in a /* global */ or /* exported */ comment.
   { files: ["**/*.js"], languageOptions: { sourceType: "script", globals: globals.browser } },
+  { files: ["labrpc/stage/page/*.js"], languageOptions: { sourceType: "module" } },
 ];

@@ -264,14 +264,15 @@ func (u *Users) standstill(what string) *trace.RuleError {
 	u.mu.Unlock()
 	all := u.record.messages()
 	history := newLockHistory(all)
-	cause, events := history.stuck()
+	stuck, events := history.stuck()
+	cause := stuck.Text
 	for _, p := range slices.Sorted(maps.Keys(lockers)) {
 		if text, requests := history.reused(int(p)); text != "" {
 			cause, events = text, requests
 			break
 		}
 	}
-	b := Rules.Broken(NobodyWaitsForEver, "%s", waiting)
+	b := Rules.Broken(NobodyWaitsForEver, "%s", waiting).Mark(stuck)
 	if text, messages := history.misnumbered(); text != "" {
 		cause, events = text, messages
 		b.Because(releaseKeepsNumber)

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"distlabs/labrpc"
+	"distlabs/labrpc/about"
 	"distlabs/labrpc/trace"
 )
 
@@ -185,13 +186,13 @@ func (h *lockHistory) misnumbered() (text string, events trace.Calls) {
 }
 
 // stuck returns the event after which no process could get the lock.
-func (h *lockHistory) stuck() (text string, events trace.Calls) {
+func (h *lockHistory) stuck() (text about.Phrase, events trace.Calls) {
 	for _, key := range h.order {
 		sent := h.sent[key]
 		first, end := sent[0], sent[len(sent)-1]
 		if key.method == "Coordinator.Release" {
 			if number, grant := h.mistaken(key.request, first.ID); grant != nil {
-				return fmt.Sprintf("process %d released the lock for request %d at %s, but it had only received "+
+				return about.Say("process %d released the lock for request %d at %s, but it had only received "+
 					"GRANTs up to request %d",
 					key.process, key.number, first.Time(), number), trace.Calls{grant, first}
 			}
@@ -200,27 +201,27 @@ func (h *lockHistory) stuck() (text string, events trace.Calls) {
 		switch {
 		case arrived, first.Lost == nil && first.Expired == nil:
 		case len(sent) == 1:
-			return fmt.Sprintf("%s was lost and wasn't resent after %s", key, end.Time()), sent
+			return about.Say("%s was lost and wasn't resent after %s", key, end.Time()), sent
 		default:
-			return fmt.Sprintf("%s was sent %d times from %s to %s, but never arrived",
-				key, len(sent), first.Time(), end.Time()), trace.Calls{first, end}
+			return about.Say("%s was sent %d times from %s to %s, but never arrived",
+				key, about.Times(len(sent)), first.Time(), end.Time()), trace.Calls{first, end}
 		}
 	}
 	if len(h.order) == 0 {
-		return "", nil
+		return about.Phrase{}, nil
 	}
 	key, granted, again := h.lastGranted()
 	released := h.sent[lockMessage{"Coordinator.Release", key.request}]
 	switch {
 	case granted == nil:
-		return "the coordinator has not sent any GRANTs", h.sent[h.order[0]][:1]
+		return about.Say("the coordinator has not sent any GRANTs"), h.sent[h.order[0]][:1]
 	case released == nil:
-		return fmt.Sprintf("there was no RELEASE after %s", key), trace.Calls{granted}
+		return about.Say("there was no RELEASE after %s", key), trace.Calls{granted}
 	case again && released[0].ID < granted.ID:
-		return fmt.Sprintf("%s was resent at %s, after its RELEASE (check that you ignore duplicate REQUESTs)",
+		return about.Say("%s was resent at %s, after its RELEASE (check that you ignore duplicate REQUESTs)",
 			key, granted.Time()), trace.Calls{released[0], granted}
 	default:
-		return fmt.Sprintf("the coordinator has not granted another request since the RELEASE for request %d from process %d",
+		return about.Say("the coordinator has not granted another request since the RELEASE for request %d from process %d",
 			key.number, key.process), trace.Calls{granted, released[0]}
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"distlabs/lab3-chord/chordapi"
 	"distlabs/lab3-chord/peertest"
 	"distlabs/labrpc"
+	"distlabs/labrpc/about"
 	"distlabs/labrpc/simtest"
 	"distlabs/labrpc/trace"
 )
@@ -170,7 +171,8 @@ func (h *Hub) search(p labrpc.NodeID, query string, must []chordapi.Hit) []chord
 		}
 		return Rules.Broken(NoStaleEntry,
 			"peer %d's search for %q found %q at peer %d, which no longer shares it%s",
-			p, query, found(p, hit), hit.Owner, h.lastNews(hit.Owner))
+			p, query, found(p, hit), about.With(hit.Owner, about.Item(h.Options.Index, registeredState, hit.Owner)),
+			h.lastNews(hit.Owner))
 	})
 	return hits
 }
