@@ -125,15 +125,14 @@ func TestCostlyFindingThingsOnTheSite(t *testing.T) {
 	t.Run("terms", func(t *testing.T) {
 		p := openSearch(t, 1366)
 		for term, place := range map[string]string{
-			"commit index":       "lab4-log.html#4b-log-replication",
-			"commitIndex":        "lab4-log.html#4b-log-replication",
-			"fencing tokens":     "models.html#why-a-lock-needs-a-fencing-token",
-			"finger table":       "lab3-ring.html#the-finger-table",
-			"consistent hashing": "lab3-ring.html#3c-chord-on-a-fixed-ring",
-			"TestSixJoins3C":     "lab3-ring.html#joining",
-			"Figure 8":           "lessons/lab4-figure-8.html",
-			"PackageState":       "testing.html#fold-what-is-allowed-and-what-is-not",
-			"MissingUnlock":      "testing.html#fold-what-is-allowed-and-what-is-not",
+			"commit index":   "lab4-log.html#4b-log-replication",
+			"commitIndex":    "lab4-log.html#4b-log-replication",
+			"fencing tokens": "models.html#why-a-lock-needs-a-fencing-token",
+			"finger table":   "lab3-ring.html#the-finger-table",
+			"TestSixJoins3C": "lab3-ring.html#joining",
+			"Figure 8":       "lessons/lab4-figure-8.html",
+			"PackageState":   "testing.html#fold-what-is-allowed-and-what-is-not",
+			"MissingUnlock":  "testing.html#fold-what-is-allowed-and-what-is-not",
 		} {
 			require.Contains(t, []int{0, 1, 2}, slices.Index(search(p, term), "handouts/"+place), term)
 		}
@@ -223,11 +222,11 @@ func TestCostlyFindingThingsOnTheSite(t *testing.T) {
 			search(p, answer)
 			require.NotContains(t, p.Text(".search ol"), answer)
 		}
-		for _, query := range []string{"what is write skew?", "write skew"} { // only an answer defines this term
-			require.Regexp(t, `^handouts/lab5-transactions.html#fold-answer`, search(p, query)[0])
+		for _, query := range []string{"what is consistent hashing?", "consistent hashing"} { // only an answer has it
+			require.Regexp(t, `^handouts/lab3-ring.html#fold-answer`, search(p, query)[0])
 		}
 		p.Click(".search li a")
-		p.Until(`document.querySelector("details[open] > :target")?.parentElement.textContent.includes("write skew")`)
+		p.Until(`document.querySelector("details[open] > :target")?.parentElement.textContent.includes("consistent hashing")`)
 	})
 	t.Run("keyboard", func(t *testing.T) {
 		p := open(t, "handouts/quiz/lab1-clocks.html", 1366)
