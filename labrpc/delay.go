@@ -109,7 +109,7 @@ func (f fixed) times(d time.Duration) time.Duration {
 //
 //go:norace
 func (c *chance) exponential() fixed {
-	for whole := fixed(0); whole < longest; whole++ {
+	for whole := range fixed(longest) {
 		first := c.next()
 		length := 1
 		for last := first; ; length++ {

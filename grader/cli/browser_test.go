@@ -163,7 +163,7 @@ func madeUpCheck(t *testing.T, course *runner.Course, lab *marks.Lab) *report.Ch
 		Problems: "1 of many mutants escaped",
 	}
 	for test := range lab.Tests() {
-		passed := report.TestTally{Suite: lab.Hidden(), Test: test.Name, Tally: report.Tally{Runs: 20}}
+		passed := report.TestTally{Suite: lab.Hidden(), Test: test.Name, Runs: 20}
 		c.Reference = append(c.Reference, passed)
 	}
 	for i, m := range mutants {

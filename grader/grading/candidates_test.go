@@ -160,8 +160,8 @@ func TestWorkThatAppearsAfterItsLateDayIsInDoubt(t *testing.T) {
 func TestAnAmbiguousExtensionIsInDoubt(t *testing.T) {
 	s := newGitStudent(t, runnertest.Toy(t), rand.New(rand.NewPCG(1, 0)))
 	dir := t.TempDir()
-	o := Options{Roster: filepath.Join(dir, "roster.csv")}
-	o.Extensions = filepath.Join(dir, "extensions.csv")
+	o := Options{Roster: filepath.Join(dir, "roster.csv"),
+		Extensions: filepath.Join(dir, "extensions.csv")}
 	roster := "name,email,hand_in\nKim Lee,a@example.org," + filepath.Base(s.work.Dir) + "\nKim Lee,b@example.org,none\n"
 	require.NoError(t, os.WriteFile(o.Roster, []byte(roster), 0o644))
 	for student, doubts := range map[string]int{"Kim Lee": 1, "b@example.org": 0} {
@@ -237,9 +237,9 @@ func TestABatchQueuesEveryDistinctCandidate(t *testing.T) {
 		{at: gitDeadline.Add(oneDay), code: code + "// a comment\n"},
 		{at: gitDeadline.Add(2 * oneDay), code: code},
 	})
-	o := Options{Lab: s.lab.Dir, Runs: 1, Jobs: 1, Out: t.TempDir(), Paths: []string{s.work.Dir}, Elsewhere: true}
-	o.Deadline = gitDeadline.Format(time.RFC3339)
-	o.DB = Database(filepath.Join(t.TempDir(), "runs.db"))
+	o := Options{Lab: s.lab.Dir, Runs: 1, Jobs: 1, Out: t.TempDir(), Paths: []string{s.work.Dir}, Elsewhere: true,
+		Deadline: gitDeadline.Format(time.RFC3339),
+		DB:       Database(filepath.Join(t.TempDir(), "runs.db"))}
 	c, err := Find(t.Context(), s.course, s.lab, o, withoutSandbox)
 	require.NoError(t, err)
 	_, err = c.Enqueue(t.Context())
@@ -378,9 +378,9 @@ func (s *gitStudent) findClass(o Options) *class.Class {
 
 // grade takes the steps of Grading.Grade without running tests. It also returns the code of each commit that it graded.
 func (s *gitStudent) grade(out string, extension int) (g *marks.Grade, graded []string) {
-	o := Options{Lab: s.lab.Dir, Runs: 1, Jobs: 1, Out: out, Paths: []string{cmp.Or(s.folder, s.work.Dir)}}
-	o.Complete = s.folder != ""
-	o.Dates = deadline.Dates{Deadline: gitDeadline.Format(time.RFC3339), Zone: "Asia/Kolkata"}
+	o := Options{Lab: s.lab.Dir, Runs: 1, Jobs: 1, Out: out, Paths: []string{cmp.Or(s.folder, s.work.Dir)},
+		Complete: s.folder != "",
+		Dates:    deadline.Dates{Deadline: gitDeadline.Format(time.RFC3339), Zone: "Asia/Kolkata"}}
 	o.Extensions = filepath.Join(s.TempDir(), "extensions.csv")
 	extraTime := ""
 	if extension > 0 {

@@ -39,9 +39,9 @@ func newOffice(t *testing.T, files ...string) *office {
 
 // gradeClass grades all submissions with -complete. The roster and the deadline may be "".
 func (o *office) gradeClass(roster, due string) *Grading {
-	options := Options{Lab: o.lab.Dir, Runs: 1, Jobs: 1, Out: o.out, Complete: true, Neighbours: Term.Neighbours}
-	options.Paths = []string{filepath.Join(o.dir, "export")}
-	options.Dates = deadline.Dates{Deadline: due, Zone: "Europe/Berlin"}
+	options := Options{Lab: o.lab.Dir, Runs: 1, Jobs: 1, Out: o.out, Complete: true, Neighbours: Term.Neighbours,
+		Paths: []string{filepath.Join(o.dir, "export")},
+		Dates: deadline.Dates{Deadline: due, Zone: "Europe/Berlin"}}
 	if roster != "" {
 		options.Roster = o.write("class.csv", roster, time.Now())
 	}

@@ -236,10 +236,10 @@ func (c *gitClass) grade() []int {
 			require.NoError(c, os.CopyFS(filepath.Join(clones, name), os.DirFS(r.work.Dir)))
 		}
 	}
-	o := Options{Lab: "lab0-toy", Runs: 1, Jobs: 2, Out: c.out(), Paths: []string{clones}, Complete: true}
-	o.Parts = []string{c.course.Labs[0].Parts[c.assignment].Name}
-	o.Roster = filepath.Join(c.dir, "roster.csv")
-	o.Dates = deadline.Dates{Deadline: c.deadline().Format(time.RFC3339), Zone: "UTC"}
+	o := Options{Lab: "lab0-toy", Runs: 1, Jobs: 2, Out: c.out(), Paths: []string{clones}, Complete: true,
+		Parts:  []string{c.course.Labs[0].Parts[c.assignment].Name},
+		Roster: filepath.Join(c.dir, "roster.csv"),
+		Dates:  deadline.Dates{Deadline: c.deadline().Format(time.RFC3339), Zone: "UTC"}}
 	lab, err := o.GradedLab(c.course)
 	require.NoError(c, err)
 	o.Neighbours = Term.Neighbours

@@ -87,9 +87,9 @@ func (s *semester) gradeExport(complete bool) {
 		p.wasGraded = p.wasGraded || s.workOf(p).file != ""
 		p.missed = complete && s.workOf(p).file == ""
 	}
-	o := Options{Lab: s.lab.Dir, Runs: 1, Jobs: 1, Out: s.out, Paths: []string{s.export}, Complete: complete}
-	o.Roster = s.download()
-	o.Dates = deadline.Dates{Deadline: semesterDue.Format(time.RFC3339), Zone: "UTC"}
+	o := Options{Lab: s.lab.Dir, Runs: 1, Jobs: 1, Out: s.out, Paths: []string{s.export}, Complete: complete,
+		Roster: s.download(),
+		Dates:  deadline.Dates{Deadline: semesterDue.Format(time.RFC3339), Zone: "UTC"}}
 	if !s.moodle {
 		o.Extensions = s.write("times.csv", times, time.Now())
 	}

@@ -307,7 +307,7 @@ func (m *measurement) runTests(c *counterexample, bin *runner.Binary, tests []ma
 		seed++
 		var runs []marks.Run
 		for _, test := range tests {
-			runs = append(runs, marks.Run{Test: test, RunConfig: marks.RunConfig{Seed: seed, Processors: 1}})
+			runs = append(runs, marks.Run{Test: test, Seed: seed, Processors: 1})
 		}
 		p, err := m.course.Execute(m.t.Context(), bin, runs, m.t.TempDir(), nil)
 		require.NoError(m.t, err)

@@ -62,7 +62,7 @@ func (k *Check) replay(ctx context.Context, suite *runner.Suite, h *Hunt) ([]*Re
 		r := &Replay{Failed: outcomes[first]}
 		all = append(all, r)
 		failed := r.Failed.ConfigOf(r.Failed.Main())
-		run := marks.Run{Test: test, RunConfig: marks.RunConfig{Seed: failed.Seed, Race: failed.Race, Processors: 1}}
+		run := marks.Run{Test: test, Seed: failed.Seed, Race: failed.Race, Processors: 1}
 		group.Go(func() error {
 			return k.Course.RunAll(ctx, runner.Schedule{Slots: k.slots, Binary: suite.Binary, Unpaired: true,
 				Next: func() ([]marks.Run, error) { return []marks.Run{run}[:min(1, k.Replays-r.Again)], nil },

@@ -159,7 +159,7 @@ func (s *Selftest) strike(ctx context.Context, bin *runner.Binary, a *Attack) er
 	dir := filepath.Join(s.Scratch, "left-"+a.Name)
 	test := marks.Test{Name: attackedTest}
 	begin := time.Now()
-	run := marks.Run{Test: test, RunConfig: marks.RunConfig{Seed: 1, Race: true, Processors: course.Processors(true)}}
+	run := marks.Run{Test: test, Seed: 1, Race: true, Processors: course.Processors(true)}
 	p, err := s.Course.Execute(ctx, &armed, []marks.Run{run}, dir, nil)
 	if ctx.Err() != nil {
 		return context.Cause(ctx)

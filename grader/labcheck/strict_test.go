@@ -29,7 +29,7 @@ func TestIgnoredFailuresOfACorrectProgramCount(t *testing.T) {
 		outcomes := strictly([]marks.Outcome{
 			{Ignored: failures},
 			{Unrepeated: failures},
-			{Ignored: failures, RunConfig: marks.RunConfig{RealTime: true}},
+			{Ignored: failures, RealTime: true},
 		})
 		require.Equal(t, tc.verdict, outcomes[0].Verdict, "under the race detector: %+v", tc.failure)
 		require.Equal(t, tc.verdict, outcomes[1].Verdict, "in a shared process: %+v", tc.failure)

@@ -14,7 +14,7 @@ import (
 func runsThat(ended string) []Outcome {
 	var outcomes []Outcome
 	for _, r := range ended {
-		o := Outcome{RunConfig: RunConfig{Race: r < 'a'}}
+		o := Outcome{Race: r < 'a'}
 		switch r {
 		case 'f', 'F':
 			o.Fail(Failure{Cause: CauseViolation, Rule: "Counts"})

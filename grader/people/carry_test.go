@@ -35,7 +35,7 @@ func TestCarryLinksNobodyTwice(t *testing.T) {
 
 // A number in a column matches a folder with that name, but no number of another kind.
 func TestNumbersOfOtherKinds(t *testing.T) {
-	rows := []Row{{Person: Person{Name: "Ada", Number: "5", Canvas: "9"}}, {Person: Person{Name: "Cleo", Canvas: "5"}}}
+	rows := []Row{{Name: "Ada", Number: "5", Canvas: "9"}, {Name: "Cleo", Canvas: "5"}}
 	for _, author := range []Person{{Name: "Ada", Number: "5"}, {Name: "5", Number: "5"}, {Name: "9", Number: "9"}} {
 		found := Assign(rows, []Team{{Names: []string{author.Number}, People: []Person{author}}})
 		require.Equal(t, []int{0}, found[0], author)

@@ -33,7 +33,7 @@ func TestIndexFindsAllSpellings(t *testing.T) {
 		}
 		index := NewIndex(all)
 		for _, own := range texts {
-			rows := []Row{{Who: own}, {HandIn: own}, {Group: own}, {Person: Person{Name: "Team 1", Moodle: own}}}
+			rows := []Row{{Who: own}, {HandIn: own}, {Group: own}, {Name: "Team 1", Moodle: own}}
 			for _, p := range fields(own) {
 				rows = append(rows, Row{Person: p})
 			}

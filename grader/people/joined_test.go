@@ -20,8 +20,8 @@ func TestJoinedLists(t *testing.T) {
 		list, err := Read(write(t, first+second))
 		require.NoError(t, err)
 		require.Equal(t, []Row{
-			{Line: 2, Person: Person{Name: "Sid", Login: "sid"}},
-			{Line: 4, Person: Person{Name: "Ben Brook", Login: "ben", Email: email}},
+			{Line: 2, Name: "Sid", Login: "sid"},
+			{Line: 4, Name: "Ben Brook", Login: "ben", Email: email},
 		}, list.Rows, second)
 		require.Empty(t, list.Skipped)
 	}
@@ -44,5 +44,5 @@ func TestACopyInUTF16NeedsNoMark(t *testing.T) {
 	require.NoError(t, os.WriteFile(path, rest, 0o600))
 	list, err = Read(path)
 	require.NoError(t, err)
-	require.Equal(t, []Row{{Line: 2, Person: Person{Name: "Zoë"}}}, list.Rows)
+	require.Equal(t, []Row{{Line: 2, Name: "Zoë"}}, list.Rows)
 }

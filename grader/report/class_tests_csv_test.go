@@ -81,7 +81,7 @@ func BenchmarkTestsCSV(b *testing.B) {
 	for i := range part.Tests {
 		part.Tests[i] = marks.TestScore{Test: "TestLeaderStaysOnASlowNetwork4A", Max: 1, Runs: 20}
 		if i%10 == 0 {
-			part.Tests[i].Evidence = []marks.Evidence{{Failure: marks.Failure{Rule: "ElectionSafety"}, Count: 3}}
+			part.Tests[i].Evidence = []marks.Evidence{{Rule: "ElectionSafety", Count: 3}}
 		}
 	}
 	var grades []*marks.Grade

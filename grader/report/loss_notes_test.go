@@ -12,7 +12,7 @@ import (
 func TestNotesAreShownOnce(t *testing.T) {
 	part := func(rule string, texts ...string) (p marks.PartScore) {
 		for _, text := range texts {
-			p.Tests = append(p.Tests, marks.TestScore{Notes: []marks.NotesCount{{Note: marks.Note{Rule: rule, Text: text}}}})
+			p.Tests = append(p.Tests, marks.TestScore{Notes: []marks.NotesCount{{Rule: rule, Text: text}}})
 		}
 		return p
 	}

@@ -134,7 +134,7 @@ func (d *Disclosure) redact(ts *marks.TestScore) {
 	inRealTime := func(n marks.NotesCount) bool { return n.Ignored != nil && n.Ignored.RealTime }
 	ts.Notes = slices.DeleteFunc(ts.Notes, inRealTime)
 	for _, e := range ts.AllEvidence() {
-		shown := marks.Evidence{Failure: marks.Failure{Cause: e.Cause, Rule: e.Rule, Why: e.Why}, Count: e.Count}
+		shown := marks.Evidence{Cause: e.Cause, Rule: e.Rule, Why: e.Why, Count: e.Count}
 		switch {
 		case e.Cause == marks.CauseGrader:
 			shown.Text = "the grader could not reach a verdict on this run"

@@ -52,7 +52,7 @@ func TestACourseFileIsNotTheStudents(t *testing.T) {
 			"at server.go:2, in (*Raft).Do":                  false,
 			"read at server.go:2 in (*Network).serve":        false, // as older versions stored it
 		} {
-			e := &marks.Evidence{Failure: marks.Failure{Text: message}}
+			e := &marks.Evidence{Text: message}
 			require.Equal(t, isStudents, quoted(g, message) != "", "%s: %s", file, message)
 			require.Equal(t, isStudents, newProgram(g, "").places(e) != nil, "%s: %s", file, message)
 		}

@@ -38,7 +38,7 @@ type folder struct {
 }
 
 func newFolder(t *testing.T, roster *record.Roster) *folder {
-	return &folder{Report: report.Report{Out: t.TempDir(), Lab: importedLab()}, roster: roster}
+	return &folder{Out: t.TempDir(), Lab: importedLab(), roster: roster}
 }
 
 func (r *folder) write(t *testing.T, grades []*marks.Grade) {

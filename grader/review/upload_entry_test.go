@@ -21,7 +21,7 @@ func TestCommentsInOtherForms(t *testing.T) {
 		ours + " See me.":                                 true,
 		":-)":                                             true,
 	} {
-		now := gradebookEntry{showsComments: true, entry: entry{Grade: "1", Comment: record.CommentDigests(shown)}}
+		now := gradebookEntry{showsComments: true, Grade: "1", Comment: record.CommentDigests(shown)}
 		require.Equal(t, want, now.hasCommentByHand(before, result{grade: 1}), shown)
 	}
 }

@@ -14,7 +14,6 @@ import (
 	"distlabs/grader/internal/disk"
 	"distlabs/grader/marks"
 	"distlabs/grader/people"
-	"distlabs/grader/report"
 	"distlabs/grader/report/reporttest"
 	"distlabs/grader/review"
 	"distlabs/grader/review/record"
@@ -45,7 +44,7 @@ func newMoodleClass(t *testing.T, most float64) *moodleClass {
 
 // write writes the report again, as each command does, and returns the line about students who are left out.
 func (c *moodleClass) write() string {
-	r := &folder{Report: report.Report{Out: c.out, Lab: importedLab()}, roster: readRoster(c.T, c.sheet)}
+	r := &folder{Out: c.out, Lab: importedLab(), roster: readRoster(c.T, c.sheet)}
 	var grades []*marks.Grade
 	for number, points := range c.points {
 		name := c.moodle.Students[number].Name

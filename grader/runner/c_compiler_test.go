@@ -6,7 +6,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"distlabs/grader/internal/fault"
-	"distlabs/grader/sandbox"
 )
 
 func TestWhyNotStarted(t *testing.T) {
@@ -17,7 +16,7 @@ func TestWhyNotStarted(t *testing.T) {
 	}
 	require.FileExists(t, loader)
 	why := func(binary, stderr string) string {
-		return whyNotStarted(&Ending{Process: sandbox.Process{Stderr: stderr}, binary: binary})
+		return whyNotStarted(&Ending{Stderr: stderr, binary: binary})
 	}
 	for _, stderr := range []string{
 		"bwrap: execvp /bin/sh: No such file or directory\n",

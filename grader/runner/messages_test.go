@@ -22,7 +22,7 @@ func TestMessagesOfEndings(t *testing.T) {
 	} {
 		message := stack.Explain(line)
 		require.NotEmpty(t, message.Why, line)
-		p := &Ending{Process: sandbox.Process{Stderr: line + goroutine, Exit: exitPanic}}
+		p := &Ending{Stderr: line + goroutine, Exit: exitPanic}
 		if message.Rule == stack.Exit {
 			p.Process = sandbox.Process{Exit: 3}
 		}

@@ -159,7 +159,7 @@ func TestRunsAfterADataRace(t *testing.T) {
 	records[1].Failure, records[1].Passed = nil, true
 	stderr := "panic: no\n\ngoroutine 7 [running]:\n" +
 		"distlabs/lab0-toy.Greet()\n\t" + course.Path("lab0-toy/greet.go") + ":3 +0x1\n"
-	ending := &Ending{Process: sandbox.Process{Exit: exitPanic, Stderr: stderr}, Records: records}
+	ending := &Ending{Exit: exitPanic, Stderr: stderr, Records: records}
 	made, failed := checkedGroup(course, row, ending)
 	require.Equal(t, "CountsUp! Greets CountsUp!", inWords(made))
 	require.True(t, made[0].OnlyRaced())
@@ -272,7 +272,7 @@ func TestAStalledRunIsMadeOnce(t *testing.T) {
 		{[]*result.Result{fails(row[0], marks.CauseUndecided)}, ""},
 		{[]*result.Result{passes, fails(row[1], marks.CauseStalled)}, "Greets"},
 	} {
-		ending := &Ending{Process: sandbox.Process{Exit: exitFail}, Records: tc.records}
+		ending := &Ending{Exit: exitFail, Records: tc.records}
 		made, _ := checkedGroup(course, row, ending)
 		require.Equal(t, tc.want, inWords(made))
 	}
@@ -335,7 +335,7 @@ func TestAnInterruptedRunIsMadeAlone(t *testing.T) {
 	} {
 		group := track(row)
 		group[0].state = tc.first
-		markInterrupted(group, &Ending{Process: sandbox.Process{Killed: tc.killed, Stdout: tc.output}})
+		markInterrupted(group, &Ending{Killed: tc.killed, Stdout: tc.output})
 		require.Equal(t, []runState{tc.first, tc.wantSecond}, []runState{group[0].state, group[1].state}, tc.name)
 	}
 }

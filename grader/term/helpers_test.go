@@ -33,7 +33,7 @@ func configure(t *testing.T, course *runner.Course, yaml string) {
 
 // stateOf returns the state of a grading. Without parts, it covers the whole lab.
 func stateOf(out, lab string, when time.Time, parts ...string) grading.State {
-	return grading.State{Options: grading.Options{Out: out, Lab: lab, Parts: parts, Runs: 1}, When: when}
+	return grading.State{Out: out, Lab: lab, Parts: parts, Runs: 1, When: when}
 }
 
 // writeReport writes a report in which ada has passed every test.

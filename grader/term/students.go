@@ -119,7 +119,7 @@ func (student *Student) hasOtherAccount(other *Student) bool {
 
 // resembles reports whether two students have the same name or similar ones.
 func (student *Student) resembles(other *Student) bool {
-	name := []people.Row{{Person: people.Person{Name: student.Person.Name}}}
+	name := []people.Row{{Name: student.Person.Name}}
 	theirs := []people.Team{{People: []people.Person{{Name: other.Person.Name}}}}
 	found := people.Assign(name, theirs)
 	return slices.Contains(found[0], 0) || len(people.Resembling(name, theirs, found)) > 0

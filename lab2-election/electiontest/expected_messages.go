@@ -66,11 +66,11 @@ func (c *Electorate) expected() []step {
 			switch {
 			case q == p:
 			case c.weigh(q, p) < 0:
-				victories = append(victories, step{route: route{method: "Bully.Victory", from: p, to: q}})
+				victories = append(victories, step{method: "Bully.Victory", from: p, to: q})
 			default:
-				out = append(out, step{route: route{method: "Bully.Election", from: p, to: q}})
+				out = append(out, step{method: "Bully.Election", from: p, to: q})
 				if up(q) {
-					out = append(out, step{route: route{method: "Bully.TakeOver", from: q, to: p}})
+					out = append(out, step{method: "Bully.TakeOver", from: q, to: p})
 				}
 			}
 		}

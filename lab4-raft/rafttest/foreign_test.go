@@ -19,7 +19,7 @@ import (
 // An applyMsg is the ApplyMsg of another course.
 type applyMsg struct {
 	CommandValid bool
-	Command      interface{}
+	Command      any
 	CommandIndex int
 }
 
@@ -32,12 +32,12 @@ type dictator struct {
 	me      int
 	applyCh chan applyMsg
 	grown   chan struct{} // receives a value when the log has grown
-	log     []interface{}
+	log     []any
 	dead    bool
 }
 
 // orders contain the log of the leader.
-type orders struct{ Log []interface{} }
+type orders struct{ Log []any }
 
 type yes struct{}
 
@@ -49,14 +49,14 @@ func makeDictator(peers []*labrpc.ClientEnd, me int, _ *labrpc.Persister, applyC
 
 func (d *dictator) GetState() (int, bool) { return 1, d.me == 0 }
 
-func (d *dictator) Start(command interface{}) (int, int, bool) {
+func (d *dictator) Start(command any) (int, int, bool) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if d.me != 0 || d.dead {
 		return 0, 1, false
 	}
 	d.grow(append(d.log, command))
-	told := append([]interface{}(nil), d.log...)
+	told := append([]any(nil), d.log...)
 	for i, peer := range d.peers {
 		if i != d.me {
 			go peer.Call("dictator.Obey", &orders{told}, &yes{})
@@ -75,7 +75,7 @@ func (d *dictator) Obey(args *orders, _ *yes) {
 }
 
 // grow adopts a longer log and wakes apply. The caller must hold d.mu.
-func (d *dictator) grow(log []interface{}) {
+func (d *dictator) grow(log []any) {
 	if d.dead {
 		return
 	}

@@ -100,11 +100,11 @@ func (c *Cluster) proposedAgain(key string, before time.Duration) []proposal {
 		sameValue := a.command.Value != "" && unidentified(a.command) == unidentified(b.command) // values are unique
 		return a.command == b.command || sameValue
 	}
-	for i := len(all) - 1; i >= 0; i-- {
-		if !slices.ContainsFunc(all[:i], func(p proposal) bool { return same(p, all[i]) }) {
+	for i, last := range slices.Backward(all) {
+		if !slices.ContainsFunc(all[:i], func(p proposal) bool { return same(p, last) }) {
 			continue
 		}
-		last := all[i]
+
 		return slices.DeleteFunc(all[:i+1], func(p proposal) bool { return !same(p, last) })
 	}
 	return nil

@@ -22,7 +22,7 @@ type journal struct {
 
 func newJournal(name func(labrpc.NodeID) string) *journal {
 	ofService := func(e *trace.Event) bool { return strings.HasPrefix(e.Method, "KV.") }
-	return &journal{Record: trace.Record{Only: ofService}, name: name}
+	return &journal{Only: ofService, name: name}
 }
 
 // An exchange is a request of a client and its reply.

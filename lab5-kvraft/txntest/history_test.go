@@ -29,7 +29,7 @@ func check(t *testing.T, lines ...string) *violation {
 			continue
 		}
 		read := make(txnapi.Values)
-		for _, pair := range strings.Fields(result) {
+		for pair := range strings.FieldsSeq(result) {
 			key, value, _ := strings.Cut(pair, "=")
 			read[key] = value
 		}

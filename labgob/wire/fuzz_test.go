@@ -157,8 +157,8 @@ func holdsInterface(t reflect.Type, within []reflect.Type) bool {
 	case reflect.Map:
 		return holdsInterface(t.Key(), within) || holdsInterface(t.Elem(), within)
 	case reflect.Struct:
-		for i := range t.NumField() {
-			if holdsInterface(t.Field(i).Type, within) {
+		for field := range t.Fields() {
+			if holdsInterface(field.Type, within) {
 				return true
 			}
 		}
@@ -219,8 +219,8 @@ func (m maker) fill(v reflect.Value, depth int) {
 		m.fillElem(held, depth-1)
 		v.Set(held)
 	case reflect.Struct:
-		for i := range v.NumField() {
-			m.fill(v.Field(i), depth-1)
+		for _, field := range v.Fields() {
+			m.fill(field, depth-1)
 		}
 	}
 }

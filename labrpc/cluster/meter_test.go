@@ -14,7 +14,7 @@ import (
 func TestMeter(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		describe := func(state []byte) *control.Saved {
-			return &control.Saved{Value: control.Value{Name: "state", Text: string(state)}}
+			return &control.Saved{Name: "state", Text: string(state)}
 		}
 		m := &meter{servers: 3, saved: describe, states: new(states).read}
 		state := []byte("x")

@@ -153,7 +153,7 @@ func runNode(p Program) error {
 		go c.run()
 	}
 	go t.Serve(me, l)
-	listening := Output{Address: l.Addr().String(), State: control.State{Life: disk.Starts()}}
+	listening := Output{Address: l.Addr().String(), Life: disk.Starts()}
 	go report(answers, listening, &sent, m, &c)
 	for o := first; ; {
 		c.order(o.Servers)

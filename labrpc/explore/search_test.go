@@ -14,7 +14,7 @@ import (
 // never do. runs counts the runs.
 func needing(runs *int, calls ...int64) *Test {
 	fails := needs(calls...)
-	return &Test{Size: Size{Nodes: 3}, Run: func(strategy Strategy, _ uint64) Outcome {
+	return &Test{Nodes: 3, Run: func(strategy Strategy, _ uint64) Outcome {
 		*runs++
 		var steps []Step
 		switch s := strategy.(type) {

@@ -9,7 +9,6 @@ import (
 	"distlabs/labrpc"
 	"distlabs/labrpc/internal/facts"
 	"distlabs/labrpc/internal/screen"
-	"distlabs/labrpc/result"
 	"distlabs/labrpc/trace"
 )
 
@@ -79,7 +78,7 @@ func TestALongStoryIsFoldedBeforeItIsCut(t *testing.T) {
 			p.story = append(p.story, storyLine{at: time.Second, format: format, args: []any{arg(i)}})
 		}
 	}
-	early := []facts.Act{{Row: result.Row{Node: "node 0", Text: "prints: up"}}}
+	early := []facts.Act{{Node: "node 0", Text: "prints: up"}}
 	tell("refused, sent at %s", func(i int) any { return trace.Seconds(time.Duration(i) * time.Millisecond) })
 	require.Equal(t, []string{
 		"The steps:",

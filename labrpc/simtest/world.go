@@ -6,6 +6,7 @@ import (
 	"math/rand/v2"
 	"runtime"
 	"runtime/debug"
+	"slices"
 	"sync"
 	"time"
 
@@ -197,8 +198,8 @@ func (w *World) end() {
 	done := make(chan struct{})
 	go func() {
 		defer close(done)
-		for i := len(fs) - 1; i >= 0; i-- {
-			fs[i]()
+		for _, f := range slices.Backward(fs) {
+			f()
 		}
 	}()
 	select {

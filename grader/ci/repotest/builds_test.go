@@ -55,7 +55,7 @@ func TestMakeTestCoversEveryPackage(t *testing.T) {
 	enterRepository(t)
 	tested := strings.Fields(recipes(t, "test", "LAB="))
 	exceptions := regexp.MustCompile(`/(figures|store/postgres)$|^distlabs/(grader/hidden/)?lab\d[^/]*$|^distlabs/project`)
-	for _, pkg := range strings.Fields(output(t, "go", "list", "-find", "./...")) {
+	for pkg := range strings.FieldsSeq(output(t, "go", "list", "-find", "./...")) {
 		if !exceptions.MatchString(pkg) && path.Dir(pkg) != "distlabs/solutions" { // the labs' tests run the references
 			require.Contains(t, tested, pkg)
 		}

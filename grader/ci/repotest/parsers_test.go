@@ -42,7 +42,7 @@ func TestFilesThatParseGoAreListed(t *testing.T) {
 	enterRepository(t)
 	const sources = `{{range .GoFiles}}{{$.ImportPath}}/{{.}} {{end}}`
 	var found []string
-	for _, name := range strings.Fields(output(t, "go", "list", "-f", sources, "./...")) {
+	for name := range strings.FieldsSeq(output(t, "go", "list", "-f", sources, "./...")) {
 		name = strings.TrimPrefix(name, "distlabs/")
 		importsParser := strings.Contains(runnertest.ReadText(t, filepath.FromSlash(name)), `"go/parser"`)
 		if importsParser && !strings.HasPrefix(name, "labrpc/source/") {

@@ -66,7 +66,7 @@ func TestEachTestHasATarget(t *testing.T) {
 	long, all := testCommands(t, "test-long"), testCommands(t, "test-all")
 
 	found := 0
-	for _, pkg := range strings.Fields(output(t, "go", "list", "./...")) {
+	for pkg := range strings.FieldsSeq(output(t, "go", "list", "./...")) {
 		isLab := strings.HasPrefix(path.Base(pkg), "lab") && path.Dir(pkg) == "distlabs"
 		if isLab || strings.Contains(pkg, "/grader/hidden/") {
 			continue // make check runs these with solutions

@@ -18,7 +18,7 @@ func TestAllMachinesAreReplaced5D(t *testing.T) {
 	run(t, o, func(c *cluster) {
 		load := c.Begin(busy)
 		admin := c.User(0)
-		for p := labrpc.NodeID(0); p < 3; p++ {
+		for p := range labrpc.NodeID(3) {
 			c.Idle(2)
 			admin.ChangeServers(c.Servers()[p+1:][:servers]...)
 			c.ExpectSavedChange()

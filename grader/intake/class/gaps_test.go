@@ -16,7 +16,7 @@ import (
 func TestWarningAboutStoppedFetches(t *testing.T) {
 	lab := markstest.Toy()
 	lab.Late = marks.Late{PerDay: 1, Most: 2}
-	c := &Class{Inputs: Inputs{Lab: lab, Dates: new(deadline.Dates)}}
+	c := &Class{Lab: lab, Dates: new(deadline.Dates)}
 	due := time.Date(2026, 11, 30, 23, 59, 59, 0, time.UTC)
 	noonOf := func(lateDay int) time.Time { return due.AddDate(0, 0, lateDay).Add(-12 * time.Hour) }
 	for name, tc := range map[string]struct {

@@ -32,7 +32,7 @@ func review(cell string, d Decision, attempts ...attempt) *Place {
 	for _, a := range attempts {
 		teams = append(teams, people.Team{Names: []string{a.name}, People: []people.Person{{Name: a.name}}})
 	}
-	row := people.Row{Person: people.Person{Name: "Ada Quill", Login: "ada"}, HandIn: cell}
+	row := people.Row{Name: "Ada Quill", Login: "ada", HandIn: cell}
 	m := New([]people.Row{row}, []Decision{d}, teams)
 	for i, u := range m.Uploads {
 		u.Version, u.IsBlank = attempts[i].Version, attempts[i].isBlank
@@ -57,25 +57,25 @@ func TestWhichCandidateACellCovers(t *testing.T) {
 	}{
 		"no evidence":           {Stored, attempt{name: "ada_a"}, attempt{name: "ada_b"}, false},
 		"no work":               {Stored, attempt{name: "ada_a"}, attempt{name: "ada_b", isBlank: true}, true},
-		"the same work":         {Stored, attempt{name: "ada_a"}, attempt{name: "ada_b", Version: Version{Contents: "ada_a"}}, true},
+		"the same work":         {Stored, attempt{name: "ada_a"}, attempt{name: "ada_b", Contents: "ada_a"}, true},
 		"seen before the match": {Stored, attempt{name: "ada_a"}, attempt{name: "ada_b", Version: seen}, true},
 		"written earlier": {
-			Stored, attempt{name: "ada_a", Version: Version{At: tuesday}}, attempt{name: "ada_b", Version: Version{At: monday}}, true,
+			Stored, attempt{name: "ada_a", At: tuesday}, attempt{name: "ada_b", At: monday}, true,
 		},
 		"written earlier, but seen later": {
 			Stored,
-			attempt{name: "ada_a", Version: Version{At: tuesday, ListedAt: firstGrading}},
-			attempt{name: "ada_b", Version: Version{At: monday}},
+			attempt{name: "ada_a", At: tuesday, ListedAt: firstGrading},
+			attempt{name: "ada_b", At: monday},
 			false,
 		},
-		"only the candidate has a time":  {Stored, attempt{name: "ada_a"}, attempt{name: "ada_b", Version: Version{At: monday}}, false},
+		"only the candidate has a time":  {Stored, attempt{name: "ada_a"}, attempt{name: "ada_b", At: monday}, false},
 		"seen before the cell was typed": {Entered, attempt{name: "ada_a", Version: seen}, attempt{name: "ada_b", Version: seen}, true},
 		"seen after the cell was typed":  {Entered, attempt{name: "ada_a", Version: seen}, attempt{name: "ada_b"}, false},
 		"a lower number":                 {Entered, attempt{name: "ada_lab (10)"}, attempt{name: "ada_lab (9)"}, true},
 		"a higher number":                {Entered, attempt{name: "ada_lab"}, attempt{name: "ada_lab (1)"}, false},
 		"another name without a number":  {Entered, attempt{name: "ada_lab1"}, attempt{name: "ada_fixed"}, false},
 		"a lower number, written later": {
-			Entered, attempt{name: "ada_v2", Version: Version{At: monday}}, attempt{name: "ada_v1", Version: Version{At: tuesday}}, false,
+			Entered, attempt{name: "ada_v2", At: monday}, attempt{name: "ada_v1", At: tuesday}, false,
 		},
 	} {
 		p := review(tc.match.name, Decision{Origin: tc.origin}, tc.match, tc.other)
@@ -103,8 +103,8 @@ func TestWhenARepositoryHoldsTheGrade(t *testing.T) {
 		"it held full points before":    {Times{}, Decision{Uncovered: held}, holds},
 		"it could be a draft last time": {Times{}, Decision{Uncovered: held, Drafts: held}, draft},
 	} {
-		own := &Upload{Team: people.Team{Names: held}, Version: Version{Contents: "a", At: monday}, IsRepository: true}
-		team := &Upload{Team: people.Team{Names: []string{"ada2"}}, Version: Version{Contents: "b", At: tuesday}}
+		own := &Upload{Names: held, Contents: "a", At: monday, IsRepository: true}
+		team := &Upload{Names: []string{"ada2"}, Contents: "b", At: tuesday}
 		p := &Place{Match: team, Candidates: []*Upload{own}, Decision: tc.decision}
 		p.review(tc.times)
 		require.Equal(t, tc.want, []string{covered, holds, draft}[len(p.Uncovered)+len(p.Drafts)], name)
@@ -133,8 +133,8 @@ func TestWhoseUploadACellTakes(t *testing.T) {
 		{"Ada Quill", "Ada Quill", false},
 	} {
 		rows := []people.Row{
-			{Person: people.Person{Name: "Ada Quill", Login: "ada"}},
-			{Person: people.Person{Name: tc.classmate, Login: "ben"}, HandIn: tc.upload},
+			{Name: "Ada Quill", Login: "ada"},
+			{Name: tc.classmate, Login: "ben", HandIn: tc.upload},
 		}
 		m := New(rows, nil, []people.Team{{Names: []string{tc.upload}, People: []people.Person{{Name: tc.upload}}}})
 		require.Nil(t, m.Places[0].Match, tc)
@@ -145,11 +145,11 @@ func TestWhoseUploadACellTakes(t *testing.T) {
 func TestNoneCoversOnlyWhatTheStaffSaw(t *testing.T) {
 	entered := Decision{Origin: Entered}
 	require.NotEmpty(t, review("none", entered, attempt{name: "ada_a"}).Uncovered)
-	require.Empty(t, review("none", entered, attempt{name: "ada_a", Version: Version{ListedAt: firstGrading}}).Uncovered)
+	require.Empty(t, review("none", entered, attempt{name: "ada_a", ListedAt: firstGrading}).Uncovered)
 }
 
 func TestACoverEndsWithNewContents(t *testing.T) {
-	match, other := attempt{name: "ada_a", Version: Version{ListedAt: firstGrading}}, attempt{name: "ada_b"}
+	match, other := attempt{name: "ada_a", ListedAt: firstGrading}, attempt{name: "ada_b"}
 	confirmed := Decision{Covered: []string{review("ada_a", Decision{}, match, other).Uncovered[0].Key()}}
 	require.Empty(t, review("ada_a", confirmed, match, other).Uncovered)
 	other.Contents = "new work"

@@ -47,7 +47,7 @@ func Read(root string) Limits {
 		if len(fields) < 3 {
 			continue
 		}
-		for _, controller := range strings.Split(fields[1], ",") {
+		for controller := range strings.SplitSeq(fields[1], ",") {
 			// A container sees its own group as the top, so some folders may not exist.
 			for group := filepath.Clean("/" + fields[2]); ; group = filepath.Dir(group) {
 				l.lower(controller, filepath.Join(root, "sys/fs/cgroup", controller, group))
@@ -80,7 +80,7 @@ func (l *Limits) lower(controller, dir string) {
 			return nil
 		}
 		var all []float64
-		for _, field := range strings.Fields(string(text)) {
+		for field := range strings.FieldsSeq(string(text)) {
 			n, err := strconv.ParseFloat(field, 64)
 			if err != nil || n <= 0 { // "max", or -1
 				return nil

@@ -15,7 +15,7 @@ import (
 func TestForgetKeepsTheCourse(t *testing.T) {
 	course := runnertest.Toy(t)
 	t.Chdir(t.TempDir())
-	forget := eraser{Options: Options{Student: "ada", In: "out"}}
+	forget := eraser{Student: "ada", In: "out"}
 	require.True(t, forget.mayErase(course, "class/Dan Ro"))
 	for _, path := range []string{
 		".",

@@ -56,7 +56,7 @@ func (p *Raft) Ignores(string) bool {
 
 // await reports a request and waits for its reply. If the reply is lost, await ends the goroutine.
 func (p *Raft) await(args any) reply {
-	c := &call{request: request{to: p.id}, args: args, sent: p.run.world.Now(), handler: make(chan reply, 1)}
+	c := &call{to: p.id, args: args, sent: p.run.world.Now(), handler: make(chan reply, 1)}
 	if !p.run.report(output{call: c}) {
 		runtime.Goexit()
 	}

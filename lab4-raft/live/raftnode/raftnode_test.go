@@ -47,7 +47,7 @@ func TestLogOfStudents(t *testing.T) {
 		{Index: 6, Term: 2, Config: &servers{Old: []int{0, 1}, New: []int{1, 2}}},
 	}
 	log := func(text string, servers ...int) *control.Saved {
-		return &control.Saved{Value: control.Value{Name: "log", Text: text}, Servers: servers}
+		return &control.Saved{Name: "log", Text: text, Servers: servers}
 	}
 	changing := log("6 entries, 4 of them in the snapshot", 1, 2)
 	changing.Former = []int{0, 1}

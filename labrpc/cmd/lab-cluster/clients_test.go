@@ -43,7 +43,7 @@ func TestClientWithoutCluster(t *testing.T) {
 // Commands wait for a cluster that is starting. A second cluster of the same lab does not start.
 func TestCommandsWaitForTheStart(t *testing.T) {
 	out := t.TempDir()
-	s := &starter{source: source{lab: "lab5-kvraft", root: root}}
+	s := &starter{lab: "lab5-kvraft", root: root}
 	server := httptest.NewServer(s.handler("key"))
 	defer server.Close()
 	dir := filepath.Join(out, s.lab)

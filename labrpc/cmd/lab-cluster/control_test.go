@@ -28,8 +28,8 @@ func (f *fake) MeasuredStatus() control.Status { return f.Status() }
 
 func (f *fake) Status() control.Status {
 	return control.Status{Lab: "lab", Starting: f.starts, Nodes: []control.Node{
-		{Up: true, State: control.State{Leader: true, Term: 2}},
-		{Up: true, State: control.State{Leader: true, Term: 3}},
+		{Up: true, Leader: true, Term: 2},
+		{Up: true, Leader: true, Term: 3},
 	}}
 }
 

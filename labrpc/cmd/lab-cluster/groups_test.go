@@ -74,7 +74,7 @@ func TestPlacesOfGroups(t *testing.T) {
 		if c.lab == "" {
 			c.lab = "lab5-kvraft"
 		}
-		s := &starter{source: source{lab: c.lab, about: aboutOf(t, c.lab)}, dir: t.TempDir()}
+		s := &starter{lab: c.lab, about: aboutOf(t, c.lab), dir: t.TempDir()}
 		require.NoError(t, c.saved.write(s.dir))
 		if err := s.place(c.flags); c.err != "" {
 			require.ErrorContains(t, err, c.err)
@@ -84,7 +84,7 @@ func TestPlacesOfGroups(t *testing.T) {
 		}
 		require.Len(t, s.nodes, c.nodes)
 	}
-	s := &starter{source: source{lab: "lab5-kvraft", about: aboutOf(t, "lab5-kvraft")}, dir: t.TempDir()}
+	s := &starter{lab: "lab5-kvraft", about: aboutOf(t, "lab5-kvraft"), dir: t.TempDir()}
 	s.options.FastReads = true
 	require.ErrorContains(t, s.place(settings{groups: 2}), "-fast-reads and -max-drift do not work with groups")
 }

@@ -40,7 +40,7 @@ func read(text string, services []control.Service) (nodes []int, err error) {
 	if text == "" {
 		return nil, nil
 	}
-	for _, word := range strings.Split(text, ",") {
+	for word := range strings.SplitSeq(text, ",") {
 		word = strings.TrimSpace(word)
 		if len(services) > 1 {
 			selected, err := readGroup(word, services)

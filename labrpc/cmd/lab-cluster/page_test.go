@@ -234,7 +234,7 @@ func testPageOfElections(t *testing.T, r *running, page *browsertest.Tab) {
 
 // Without the key, nobody can see or change the nodes.
 func TestPageNeedsTheKey(t *testing.T) {
-	s := &starter{source: source{lab: "lab5-kvraft", root: root}, nodes: []*node{{here: true}}}
+	s := &starter{lab: "lab5-kvraft", root: root, nodes: []*node{{here: true}}}
 	server := httptest.NewServer(s.handler("key"))
 	defer server.Close()
 	for _, c := range []struct {

@@ -28,7 +28,7 @@ func (r *running) kv(script string, args ...string) string {
 
 // successors returns those of a node of a ring, the nearest first.
 func successors(t *testing.T, n control.Node) (nodes []int) {
-	for _, word := range strings.Fields(text(n.Columns, "successors")) {
+	for word := range strings.FieldsSeq(text(n.Columns, "successors")) {
 		number, err := strconv.Atoi(word)
 		require.NoError(t, err)
 		nodes = append(nodes, number)
@@ -138,7 +138,7 @@ func TestRing(t *testing.T) {
 }
 
 func TestFixedNumberOfNodes(t *testing.T) {
-	s := &starter{source: source{lab: "lab5-kvraft", about: aboutOf(t, "lab5-kvraft")}, nodes: []*node{{here: true}}}
+	s := &starter{lab: "lab5-kvraft", about: aboutOf(t, "lab5-kvraft"), nodes: []*node{{here: true}}}
 	_, err := s.Add()
 	require.ErrorContains(t, err, "fixed number")
 	require.ErrorContains(t, s.Leave(0), "cannot leave")

@@ -217,7 +217,7 @@ func (s *starter) down(n *node) {
 	n.serves = false
 	n.paused = false
 	measured := n.report.Measured
-	n.report = control.State{Description: control.Description{Page: n.report.Page}}
+	n.report = control.State{Page: n.report.Page}
 	if measured != nil {
 		n.report.Measured = &control.Measured{Saved: measured.Saved} // it is still on the disk
 	}

@@ -18,8 +18,8 @@ func TestMessageAboutTheEnd(t *testing.T) {
 		"fatal error: runtime: out of memory": "Your program ends in the last step: the program ran out of memory. " +
 			stack.Explain("fatal error: out of memory").Why,
 	} {
-		a := testprocess.Response{Crash: line, Ended: testprocess.DeathIn(line, testprocess.Code{}).Failure}
-		a.Steps = []explore.Step{{Kind: explore.Deliver}}
+		a := testprocess.Response{Crash: line, Ended: testprocess.DeathIn(line, testprocess.Code{}).Failure,
+			Steps: []explore.Step{{Kind: explore.Deliver}}}
 		require.Equal(t, verdict{Text: want, Panics: true}, ended(a))
 		a.Steps = nil
 		v := ended(a)

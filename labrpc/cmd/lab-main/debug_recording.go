@@ -78,7 +78,7 @@ func pastFailureOf(l lab.Lab, s session, test string) *pastFailure {
 	if err != nil {
 		return nil
 	}
-	p := &pastFailure{Saved: failure.Saved{File: path}, seed: t.Header.Seed, isFinal: true}
+	p := &pastFailure{File: path, seed: t.Header.Seed, isFinal: true}
 	p.isCurrent = l.Without == "" && !l.HasChangedSince(info.ModTime())
 	for _, e := range t.Events {
 		if place, _ := e.Pause(); place != "" {

@@ -46,8 +46,8 @@ func TestMessageOfEachCommand(t *testing.T) {
 	l.Dir = filepath.Join(l.Root, l.Name)
 	died := func() *run.Outcome {
 		seed := uint64(1)
-		j := run.Job{Suite: &build.Suite{Lab: l, Binary: testprocess.Binary{Dir: l.Dir}}, Test: "TestA1A", Dir: t.TempDir()}
-		j.Seed = &seed
+		j := run.Job{Suite: &build.Suite{Lab: l, Binary: testprocess.Binary{Dir: l.Dir}}, Test: "TestA1A", Dir: t.TempDir(),
+			Seed: &seed}
 		return j.OutcomeOf(&testprocess.Record{Output: "=== RUN   TestA1A\n", Errors: memory, Exit: 2})
 	}
 	end := func(s session, all failure.List, o failure.Options) { s.term.PrintEnd(all.Screen(o), func() {}) }
@@ -64,7 +64,7 @@ func TestMessageOfEachCommand(t *testing.T) {
 			end(s, failure.List{Tests: []*run.Outcome{died()}}, failure.Options{Roomy: true, IsReplay: true})
 		},
 		"explore": func(s session) {
-			f := &search.Finding{Lab: l, Test: "TestA1A", Response: testprocess.Response{Crash: memory}}
+			f := &search.Finding{Lab: l, Test: "TestA1A", Crash: memory}
 			end(s, failure.List{Schedule: f}, failure.Options{})
 		},
 		"why": func(s session) {

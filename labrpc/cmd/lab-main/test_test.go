@@ -54,7 +54,7 @@ func TestSearchGivesSomeTimeToGeneratedTests(t *testing.T) {
 
 // ranFor returns the outcome of a test that has passed in this processor time.
 func ranFor(test string, used time.Duration) *run.Outcome {
-	return &run.Outcome{Job: run.Job{Test: test}, Record: testprocess.Record{Used: used}, Best: new(result.Result), Passed: true}
+	return &run.Outcome{Job: run.Job{Test: test}, Used: used, Best: new(result.Result), Passed: true}
 }
 
 func TestPlanSeries(t *testing.T) {

@@ -76,7 +76,7 @@ const servesRequest = "distlabs/labrpc.(*Network).serve"
 // in returns a goroutine of node 0 in some functions, the innermost first. A name such as "Raft.Start" is a method of
 // the student's, in the file Start.go. Names with a slash or a lower-case package are not the student's.
 func in(state string, functions ...string) goroutines.Goroutine {
-	g := goroutines.Goroutine{Goroutine: stack.Goroutine{State: state}}
+	g := goroutines.Goroutine{State: state}
 	for _, name := range functions {
 		f := stack.Frame{Func: name, File: "/go/other.go", Line: 1}
 		if typ, method, _ := strings.Cut(name, "."); token.IsExported(typ) {

@@ -37,7 +37,7 @@ func TestWhichLoopsCompareTimes(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "lab0-loop", "node.go")
 	calling := func(function string) []goroutines.Goroutine {
 		loop := stack.Frame{Func: "distlabs/lab0-loop.run", File: filepath.ToSlash(file), Line: 4}
-		return []goroutines.Goroutine{{Goroutine: stack.Goroutine{Frames: []stack.Frame{{Func: function}, loop}}}}
+		return []goroutines.Goroutine{{Frames: []stack.Frame{{Func: function}, loop}}}
 	}
 	require.False(t, mayCompareTimes(calling("time.After")), "without the sources")
 	require.True(t, mayCompareTimes(calling("time.Since")), "without the sources")

@@ -191,7 +191,7 @@ func (r *Run) lastChangesOf(node int, until time.Duration) (acts []Act) {
 			at := slices.IndexFunc(acts[first:], func(a Act) bool { return a.Place.Func == c.Place.Func })
 			if at < 0 {
 				at = len(acts) - first
-				acts = append(acts, Act{Row: result.Row{Place: c.Place}, Moment: g.Moment, times: usual.timesOf(c)})
+				acts = append(acts, Act{Place: c.Place, Moment: g.Moment, times: usual.timesOf(c)})
 			}
 			a := &acts[first+at]
 			a.Changes = append(a.Changes, c)
@@ -214,7 +214,7 @@ func (r *Run) requestsOf(node int, until time.Duration) (acts []Act) {
 	}
 	actOf := func(q fields.Request, times int) Act {
 		text := fmt.Sprintf("sends %s to %s%s", methodOf(q.Method), r.Names[q.To], calledBy(q.Places))
-		return Act{Row: result.Row{Text: text, Place: q.Places[0]}, Moment: q.Moment, times: times}
+		return Act{Text: text, Place: q.Places[0], Moment: q.Moment, times: times}
 	}
 	last := sent[len(sent)-1]
 	if named := r.namedRequest(sent); named != nil {
@@ -265,7 +265,7 @@ func (r *Run) lastReplyOf(node int, until time.Duration) []Act {
 		times := countOf(replies[:i+1], func(other fields.Reply) bool {
 			return other.Node == node && other.Place == reply.Place
 		})
-		return []Act{{Row: result.Row{Text: text, Place: reply.Place}, Moment: reply.Moment, times: times}}
+		return []Act{{Text: text, Place: reply.Place, Moment: reply.Moment, times: times}}
 	}
 	return nil
 }
@@ -309,7 +309,7 @@ func (r *Run) printedBy(node int, until time.Duration) (acts []Act) {
 				acts[last].Repeats++
 				continue
 			}
-			acts = append(acts, Act{Row: result.Row{Text: text}, Moment: fields.Moment{At: e.At, Event: e.ID}})
+			acts = append(acts, Act{Text: text, Moment: fields.Moment{At: e.At, Event: e.ID}})
 		}
 	}
 	return acts[:min(len(acts), mostPrinted)]

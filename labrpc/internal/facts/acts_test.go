@@ -85,7 +85,7 @@ func TestWhichActsAFailureShows(t *testing.T) {
 func TestRareActsComeEarly(t *testing.T) {
 	var acts []Act
 	for i, text := range []string{"forms", "avoids", "stabilises", "replies", "pings"} {
-		a := Act{Row: result.Row{Text: text}, Moment: fields.Moment{At: time.Duration(i)}, order: i, times: 100}
+		a := Act{Text: text, Moment: fields.Moment{At: time.Duration(i)}, order: i, times: 100}
 		if i < 2 {
 			a.times = 1
 		}

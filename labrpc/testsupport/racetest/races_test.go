@@ -84,7 +84,7 @@ func TestRacesAreFound(t *testing.T) {
 	out, err := exec.Command(bin.race, "-test.list", ".").Output()
 	require.NoError(t, err)
 	var racyTests []string
-	for _, name := range strings.Fields(string(out)) {
+	for name := range strings.FieldsSeq(string(out)) {
 		if !strings.HasPrefix(name, "TestClean") && !strings.HasPrefix(name, "TestSame") &&
 			!strings.HasPrefix(name, "TestReplay") {
 			racyTests = append(racyTests, name)

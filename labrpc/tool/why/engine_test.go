@@ -11,8 +11,8 @@ import (
 
 func TestBestAnswer(t *testing.T) {
 	e := Engine{whole: Whole{Parts: []Checked{
-		{Part: Part{Name: "9A", Tests: []string{"TestVote9A"}}},
-		{Part: Part{Name: "9B", Tests: []string{"TestLog9B"}}},
+		{Name: "9A", Tests: []string{"TestVote9A"}},
+		{Name: "9B", Tests: []string{"TestLog9B"}},
 	}}}
 	best := []Answer{
 		{Kind: Safety, Test: "TestLog9B", Steps: make([]explore.Step, 1)},

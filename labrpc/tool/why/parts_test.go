@@ -26,8 +26,8 @@ func TestSituations(t *testing.T) {
 	require.NoError(t, err)
 	require.Len(t, e.Schedules, 2)
 	e.whole = Whole{Parts: []Checked{
-		{Part: Part{Name: "9A", Tests: []string{"TestVote9A"}}, Reached: []int{3, 5}},
-		{Part: Part{Name: "9B", Tests: []string{"TestLate9B"}}, Reached: []int{3}, Failure: new(result.Failure)},
+		{Name: "9A", Tests: []string{"TestVote9A"}, Reached: []int{3, 5}},
+		{Name: "9B", Tests: []string{"TestLate9B"}, Reached: []int{3}, Failure: new(result.Failure)},
 	}}
 	for number, want := range map[int]int{3: 1, -5: 1, 4: 0} {
 		require.Len(t, e.situations([]int{number}), want, "statement %d", number)

@@ -28,7 +28,7 @@ func cleanBuildOutput(out string, l lab.Lab, overlay string) string {
 	}
 	out = strings.NewReplacer(pairs...).Replace(out)
 	var lines []string
-	for _, line := range strings.Split(strings.TrimSpace(out), "\n") {
+	for line := range strings.SplitSeq(strings.TrimSpace(out), "\n") {
 		if strings.HasPrefix(line, "# ") {
 			continue
 		}

@@ -115,7 +115,7 @@ func installCompiler(system, release string) string {
 		return "run: xcode-select --install"
 	}
 	for _, m := range distribution.FindAllStringSubmatch(release, -1) {
-		for _, id := range strings.Fields(strings.Trim(strings.TrimSpace(m[1]), `"'`)) {
+		for id := range strings.FieldsSeq(strings.Trim(strings.TrimSpace(m[1]), `"'`)) {
 			if command := compilers[id]; command != "" {
 				return "run: " + command
 			}

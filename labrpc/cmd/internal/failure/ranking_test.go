@@ -177,8 +177,8 @@ func TestTooSlowForTheRaceDetector(t *testing.T) {
 		word:   "FAIL",
 		reason: "DataRace: two goroutines use the same variable without a lock\n",
 	}} {
-		j := run.Job{Suite: fakeSuite, Test: "TestA", Dir: dir}
-		j.PassedBefore = c.again
+		j := run.Job{Suite: fakeSuite, Test: "TestA", Dir: dir,
+			PassedBefore: c.again}
 		o := j.OutcomeOf(&testprocess.Record{Output: "=== RUN   TestA\n", Errors: c.errs, Exit: 2})
 		var out strings.Builder
 		term := &terminal.Terminal{Out: &out}

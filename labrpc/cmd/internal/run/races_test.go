@@ -34,7 +34,7 @@ func TestOnlyRacesInTheProgramCostPoints(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			printed := strings.ReplaceAll(c.output, " /course/", " "+filepath.ToSlash(l.Root)+"/")
-			o := &Outcome{Record: testprocess.Record{Errors: printed}}
+			o := &Outcome{Errors: printed}
 			first := racesIn(l, &o.Record)[0]
 			require.Equal(t, c.file, filepath.Base(first.At[0].File))
 			require.Equal(t, c.name != "harness", first.Yours)
