@@ -26,7 +26,7 @@ var studentsFields = map[string]string{
 	"Grade": `Schema Lab Student Points Max Withheld Provisional Unread Files StandIns Deleted Stubs AllStubs LeftOut
 		Refusals Rejection Broken Warnings Parts Real On Base Counts Other Hidden Group Roster Lateness
 		Corrected Source Mix Sandbox Harness Go SubmittedHarness Exported Commit Choice Slug Code Marks DaysLeft
-		HidesSeeds`,
+		HidesSeeds OnlyRerun`,
 	"Lateness":     `HandedIn Deadline Late Closed Cost Points Says Allowed Free IsUncovered IfWork`,
 	"Mark":         `Name Points Max Bonus Comment IsPending InCanvas Document Late`,
 	"LateDocument": `Days Free Points`,

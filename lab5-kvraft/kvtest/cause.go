@@ -104,7 +104,6 @@ func (c *Cluster) proposedAgain(key string, before time.Duration) []proposal {
 		if !slices.ContainsFunc(all[:i], func(p proposal) bool { return same(p, last) }) {
 			continue
 		}
-
 		return slices.DeleteFunc(all[:i+1], func(p proposal) bool { return !same(p, last) })
 	}
 	return nil

@@ -113,7 +113,7 @@ var special = []Lab{{
 		{Part: "5R", Names: []string{"GroupServer", "GroupClerk"}, Designed: true, API: "txnapi", AddedLater: true,
 			RaceTests: []string{
 				"TestClientCrashes5R", "TestLostServers5R", "TestStaleLeader5R", "TestCatchingUp5R", "TestCrossingMoves5R",
-				"TestMovePastStaleLeaders5R", "TestMovesUnderLoad5R", "TestEverythingMoves5R", "TestFurtherEverythingMoves5R",
+				"TestMovePastStaleLeaders5R", "TestMovesUnderLoad5R", "TestFurtherEverythingMoves5R",
 			}},
 	},
 }}

@@ -43,6 +43,7 @@ var (
 	install func(c *cluster, server labrpc.NodeID, term raftapi.Term, log []raftapi.Entry)
 
 	expectAcceptedAfterSnapshot func(c *cluster, term raftapi.Term, log []raftapi.Entry, prev int, commit raftapi.Index)
+	expectLeaderBacksUp         func(c *cluster, last raftapi.Index)
 
 	slow  raftapi.Options
 	texts string
