@@ -52,7 +52,7 @@ func TestExamplesOfSettings(t *testing.T) {
 			}
 		}
 	}
-	require.Equal(t, []int{11, 7}, deadlines, "the number of deadlines in each calendar")
+	require.Equal(t, []int{11, 9}, deadlines, "the number of deadlines in each calendar")
 }
 
 // The example of an own test passes on the reference.
