@@ -209,7 +209,7 @@ func (c *releasedChoice) checkMentions(t *testing.T, table []marks.Lab) {
 			continue
 		}
 		read := strings.ReplaceAll(readable(name, text), "ReadRaftState", "") // every release has this method
-		for _, lab := range slices.Backward(c.Labs()) { // a title may contain an earlier one
+		for _, lab := range slices.Backward(c.Labs()) {                       // a title may contain an earlier one
 			_, title, _ := strings.Cut(lab.Title, ": ")
 			read = strings.ReplaceAll(read, title, "") // a lab keeps its title, whichever parts it has
 		}

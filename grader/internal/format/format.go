@@ -48,7 +48,9 @@ func Plural[N int | float64](n N, word string) string {
 }
 
 // Counted returns a number with a noun, such as "2 tests".
-func Counted[N int | float64](n N, noun string) string { return fmt.Sprintf("%v %s", n, Plural(n, noun)) }
+func Counted[N int | float64](n N, noun string) string {
+	return fmt.Sprintf("%v %s", n, Plural(n, noun))
+}
 
 // Agreeing returns the wording that agrees with a count.
 func Agreeing(n int, singular, plural string) string { return english.PluralWord(n, singular, plural) }
