@@ -48,7 +48,7 @@ func (h Source) ReadDocument(box sandbox.Sandbox, w *Wanted) (*Submission, error
 }
 
 func (h Source) readDocument(box sandbox.Sandbox) (*Submission, error) {
-	isCheckout := h.IsRepository() && gitDir(h.home()) != h.home() && h.Revision == Revision{}
+	isCheckout := h.IsRepository() && gitDir(h.home()) != h.home() && h.Revision.Name == "" && h.Revision.Before.IsZero()
 	var tree *Tree
 	var commit *Commit
 	var err error

@@ -43,8 +43,6 @@ func separationOf(c *runner.Course, lab *marks.Lab) (separation, error) {
 	return s, nil
 }
 
-func (s separation) isSeparate(part string) bool { return s.prefix[part] != "" }
-
 // partsToTest returns the parts that an edited copy of the reference must be tested on: the separate parts whose files
 // have changed, and all other parts if any other file has. It returns nil if that leaves out no part.
 func (s separation) partsToTest(reference, edited map[string][]byte) []string {

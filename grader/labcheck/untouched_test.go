@@ -103,7 +103,7 @@ func variantsWithout(t *testing.T, course *runner.Course, lab *marks.Lab, part m
 	variety, err := readVariants(course, lab)
 	require.NoError(t, err)
 	mayShareCode := func(other string) bool {
-		return !variety.separation.isSeparate(part.Name) && !variety.separation.isSeparate(other)
+		return variety.separation.prefix[part.Name] == "" && variety.separation.prefix[other] == ""
 	}
 	for _, variant := range variety.all {
 		if slices.ContainsFunc(variant.Parts, mayShareCode) && !slices.Contains(variant.Parts, part.Name) {
