@@ -70,7 +70,7 @@ func stoppedUnexplained() *result.Failure {
 		Cause: result.Undecided,
 		Rule:  unreadableStacks,
 		Text:  "virtual time has stopped, and " + stack.Unreadable("stacks", runtime.Version()) + ".",
-		Why: "To see the cause, use one of the Go versions listed in the README. A goroutine may be holding a mutex " +
+		Why: "To see the cause, use the version of Go that the README names. A goroutine may be holding a mutex " +
 			"while it waits.",
 	}
 }

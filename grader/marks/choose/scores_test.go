@@ -15,7 +15,7 @@ var notForPoints = []string{
 	"Provisional", "Files", "StandIns", "Deleted", "Stubs", "AllStubs", "ChangedTests", "LeftOut", "Refusals", "Rejection",
 	"Broken", "Warnings", "Real", "On", "Group", "Canvas", "People", "Roster", "Keys", "TimeRemarks", "Source", "Mix",
 	"Sandbox", "Harness", "SubmittedHarness", "Go", "HandIn", "Uploads", "Exported", "Commit", "Choice", "Slug", "Code", "Hidden",
-	"Unread", "DaysLeft", "HidesSeeds",
+	"Unread", "DaysLeft", "HidesSeeds", "OnlyRerun",
 }
 
 // If ScoresOf dropped a new setting, commits would silently be compared without it.
