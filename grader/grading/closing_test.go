@@ -63,10 +63,9 @@ func TestOutcomesWithAClosingTime(t *testing.T) {
 			{day: 8, main: history{on(0, eight)}, points: 8},
 			{day: 9, main: history{on(0, eight), on(6, ten)}, points: 8},
 		},
-		"appeared and undid the work": {
+		"appeared and undid the work behind a final grade": {
 			{day: 8, main: history{start, on(6, ten)}, points: 5},
-			{day: 9, main: history{start, on(6, ten), on(7, two)}, points: 2, held: true},
-			{day: 9, points: 2, held: true},
+			{day: 9, main: history{start, on(6, ten), on(7, two)}, points: 5},
 		},
 		"given an earlier date after grading": {
 			{day: 10, main: history{on(9, ten)}},
@@ -77,7 +76,7 @@ func TestOutcomesWithAClosingTime(t *testing.T) {
 		},
 		"the same files return a day later": {
 			{day: 1, main: history{start, on(1, ten)}, points: 9},
-			{day: 2, main: history{start, on(1, ten), {at: noon(1).Add(2 * time.Hour), code: two}, on(2, ten)}, points: 8},
+			{day: 2, main: history{start, on(1, ten), {at: noon(1).Add(2 * time.Hour), code: two}, on(2, ten)}, points: 9},
 		},
 		"a confirmation covers only known work": {
 			{day: 1, main: history{start}, side: history{on(1, eight)}, points: 2, held: true, confirm: true},

@@ -128,7 +128,7 @@ func TestOutcomesWithFetches(t *testing.T) {
 		"on-time work is pushed late": func(t *term) {
 			t.on(2).push(t.commitOn(0, ten, noonOf(0)))
 			t.on(8).expect(8)
-			require.Contains(t, t.studentReport(), "We first saw this work on your default branch on 2020-11-12 17:32 +0530.")
+			require.Contains(t, t.studentReport(), "We first saw this work on your default branch on 2020-11-12 17:32 IST.")
 		},
 		"the clock is a year ahead": func(t *term) {
 			t.on(-1).pushFiles(ten)
@@ -210,18 +210,14 @@ func TestOutcomesWithFetches(t *testing.T) {
 			t.on(0).side = t.commitOn(t.main, ten, time.Now())
 			t.on(8).expect(0, commits.WrongBranch)
 		},
-		"a confirmed grade doesn't fall silently": func(t *term) {
+		"a confirmed grade doesn't fall": func(t *term) {
 			t.on(-2).pushFiles(ten)
 			t.on(-1).isFetching = false
 			t.on(0).pushFiles(six)
 			t.on(2).expect(10, commits.Unfetched)
 			t.confirm(t.last)
 			t.isFetching = true
-			g := t.on(3).gradeAt(t.main, t.out, 0)
-			require.Equal(t, 6.0, g.Points)
-			require.True(t, t.isHeld())
-			t.confirm(g)
-			t.on(4).expect(6)
+			t.on(3).expectOf(t.main, 10)
 		},
 		"a fetch saw that graded work was withdrawn in time": func(t *term) {
 			t.on(-2).pushFiles(ten)
@@ -302,11 +298,11 @@ func TestOutcomesWithoutFetches(t *testing.T) {
 			t.confirm(t.last)
 			require.Equal(t, 7.0, t.last.Points)
 		},
-		"work that was graded early is replaced in time": func(t *term) {
+		"work that was graded early still counts after it is replaced": func(t *term) {
 			t.on(-2).pushFiles(ten)
 			t.expectOf(t.main, 10)
 			t.on(0).pushFiles(six)
-			t.on(8).expectOf(t.main, 6)
+			t.on(8).expectOf(t.main, 10)
 		},
 		"work that was graded early is reset to a better commit": func(t *term) {
 			t.on(-2).pushFiles(ten)

@@ -34,6 +34,7 @@ var parsers = map[string]string{
 	"grader/runner/tests.go":            "tests, for their names and comments",
 	"labrpc/trace/tracetest/rules.go":   "the rules of a lab, for its tests",
 
+	"labrpc/cmd/lab-debug/save.go":          "a file with saved tests, for its imports",
 	"labrpc/cmd/internal/failure/source.go": "public tests, for the place and the comment of a failed one",
 }
 
