@@ -14,7 +14,7 @@ type Persister struct {
 	net  *Network     // nil for a disk made by MakePersister
 	inc  *incarnation // nil if a test uses the disk
 
-	insteadOfSave func() // nil unless the disk comes from [WithoutSave]
+	insteadOfSave *func() // nil unless the disk comes from [WithoutSave]; a pointer keeps Persister comparable
 }
 
 // MakePersister returns an empty disk that belongs to no node.
@@ -34,7 +34,7 @@ func (n *Network) Disk(id NodeID) *Persister {
 func WithoutSave(e *Env, instead func()) *Env {
 	view := e.Section(0, e.count)
 	view.disk = new(*e.disk)
-	view.disk.insteadOfSave = instead
+	view.disk.insteadOfSave = &instead
 	return view
 }
 
@@ -42,7 +42,7 @@ func WithoutSave(e *Env, instead func()) *Env {
 // the slices afterwards. A Save after a crash of the node has no effect.
 func (p *Persister) Save(state, snapshot []byte) {
 	if p.insteadOfSave != nil {
-		p.insteadOfSave()
+		(*p.insteadOfSave)()
 		return
 	}
 	reads(state)
