@@ -16,7 +16,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"distlabs/grader/runner/runnertest"
-	"distlabs/labrpc/testsupport/testcache"
+	"distlabs/labrpc/cmd/support/testcache"
 )
 
 // What earlier versions stored still opens, with the same points and decisions. See testdata/frozen/README.md.

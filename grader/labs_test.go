@@ -22,8 +22,8 @@ import (
 	"distlabs/grader/marks/settings"
 	"distlabs/grader/runner/machine"
 	"distlabs/grader/runner/runnertest"
+	"distlabs/labrpc/cmd/support/testcache"
 	labcourse "distlabs/labrpc/course"
-	"distlabs/labrpc/testsupport/testcache"
 )
 
 var testFunction = regexp.MustCompile(`(?m)^func (Test\w+)\(t \*testing\.T\)`)

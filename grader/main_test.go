@@ -15,7 +15,7 @@ import (
 	"distlabs/grader/runner/runnertest"
 	"distlabs/grader/runner/store"
 	"distlabs/grader/sandbox"
-	"distlabs/labrpc/testsupport/testcache"
+	"distlabs/labrpc/cmd/support/testcache"
 )
 
 var update = flag.Bool("update", false, "write the list of the handouts' headings again")

@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"distlabs/labrpc/testsupport/testcache"
+	"distlabs/labrpc/cmd/support/testcache"
 )
 
 const undecided = `%[1]s.%[2]s is new. Decide whether a student's code may use it,

@@ -10,10 +10,10 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"distlabs/labrpc/cmd/support/testcache"
 	"distlabs/labrpc/course"
 	"distlabs/labrpc/lint"
 	"distlabs/labrpc/result"
-	"distlabs/labrpc/testsupport/testcache"
 )
 
 // refused has an example for each rule whose violation the grader refuses.

@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"distlabs/grader/runner/runnertest"
-	"distlabs/labrpc/testsupport/testcache"
+	"distlabs/labrpc/cmd/support/testcache"
 )
 
 // enterRepository changes into the top folder of the repository. The test's child processes may read all of its files.

@@ -21,7 +21,7 @@ import (
 	"distlabs/grader/internal/disk"
 	"distlabs/grader/marks/markstest"
 	"distlabs/grader/runner"
-	"distlabs/labrpc/testsupport/testcache"
+	"distlabs/labrpc/cmd/support/testcache"
 )
 
 // All is the flag -all.

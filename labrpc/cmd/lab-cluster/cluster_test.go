@@ -19,7 +19,7 @@ import (
 	"distlabs/labrpc"
 	"distlabs/labrpc/cluster"
 	"distlabs/labrpc/cluster/control"
-	"distlabs/labrpc/testsupport/testcache"
+	"distlabs/labrpc/cmd/support/testcache"
 )
 
 const root = "../../.." // of the course

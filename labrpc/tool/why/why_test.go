@@ -12,9 +12,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"distlabs/labrpc/cmd/support/testcache"
 	"distlabs/labrpc/explore"
 	"distlabs/labrpc/source"
-	"distlabs/labrpc/testsupport/testcache"
 )
 
 const lab = "testdata/lab9-votes"
