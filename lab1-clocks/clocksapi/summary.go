@@ -18,7 +18,7 @@ func init() {
 func (ReadArgs) String() string { return "read the clock" }
 
 // String returns a text such as "it is 12:00:00.050000".
-func (r ReadReply) String() string { return "it is " + r.Time.Format("15:04:05.000000") }
+func (r ReadReply) String() string { return "it is " + r.Time.UTC().Format("15:04:05.000000") }
 
 // String returns "adjust the clock by 3ms, round 1".
 func (a AdjustArgs) String() string {
