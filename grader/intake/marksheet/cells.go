@@ -50,6 +50,7 @@ var (
 	thousands = regexp.MustCompile(`^[1-9]\d{0,2}[.,]\d{3}$`)
 	digits    = regexp.MustCompile(`^\d+$`)
 	decimals  = regexp.MustCompile(`^([1-9]|0[1-9]|[1-9]\d)$`)
+	quarters  = regexp.MustCompile(`^(25|50?|75)$`)
 
 	// failedLookup matches what a formula shows if it finds an empty cell, or none.
 	failedLookup = regexp.MustCompile(`^(0([.,]0+)?|#[\p{Lu}/0¡¿!?]+|Err:\d+)$`)
@@ -97,6 +98,8 @@ func (t *table) markIn(line sheet.Line, at columns, most int) Mark {
 		return Mark{Problem: string(line.Flaw)}
 	case t.hasSlipped(line, at):
 		return Mark{Problem: "a comma seems to have split a cell, so put any cell with a comma in quotation marks"}
+	case t.mayHaveSpilled(line, at):
+		return Mark{Problem: "two cells may be one mark with a decimal comma, so write it with a point, or give all rows the same number of commas"}
 	case isExcuse(cell):
 		return Mark{IsGiven: true, IsExcused: true, Comment: comment}
 	}
@@ -127,6 +130,25 @@ func (t *table) hasSlipped(line sheet.Line, at columns) bool {
 		isUnheaded := t.headings.Cell(i) == "" && i == at.points+1 && isSplitAt(at.points)
 		isStray := mayBeSplit && t.separator == ',' && isNumber && !failedLookup.MatchString(line.Cells[i]) && (isUnheaded || t.isText(i))
 		if isStray || isTooLong && i >= len(t.headings.Cells) && line.Cells[i] != "" {
+			return true
+		}
+	}
+	return false
+}
+
+// mayHaveSpilled reports whether 7,5 may have filled a column for later work. In a sheet that was typed by hand, the other
+// rows end before that column, and each row that reaches it has half or a quarter of a point after the same cell.
+func (t *table) mayHaveSpilled(line sheet.Line, at columns) bool {
+	if t.separator != ',' {
+		return false
+	}
+	for i := range at.points + 1 {
+		isSplit := func(row sheet.Line) bool {
+			return digits.MatchString(row.Cell(i)) && quarters.MatchString(row.Cell(i+1))
+		}
+		isShorter := func(row sheet.Line) bool { return row.Fields < line.Fields && number.MatchString(row.Cell(i)) }
+		needsColumn := func(row sheet.Line) bool { return row.Fields >= line.Fields && !isSplit(row) }
+		if !t.Uses(i) && isSplit(line) && !slices.ContainsFunc(t.rows, needsColumn) && slices.ContainsFunc(t.rows, isShorter) {
 			return true
 		}
 	}
