@@ -99,7 +99,8 @@ func (t *table) markIn(line sheet.Line, at columns, most int) Mark {
 	case t.hasSlipped(line, at):
 		return Mark{Problem: "a comma seems to have split a cell, so put any cell with a comma in quotation marks"}
 	case t.mayHaveSpilled(line, at):
-		return Mark{Problem: "two cells may be one mark with a decimal comma, so write it with a point, or give all rows the same number of commas"}
+		return Mark{Problem: "two cells may be one mark with a decimal comma, so write it with a point, " +
+			"or give all rows the same number of commas"}
 	case isExcuse(cell):
 		return Mark{IsGiven: true, IsExcused: true, Comment: comment}
 	}
