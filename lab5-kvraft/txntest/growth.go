@@ -1,11 +1,18 @@
 package txntest
 
-import "distlabs/labrpc"
+import (
+	"time"
+
+	"distlabs/labrpc"
+	"distlabs/labrpc/blackbox"
+)
 
 // A Baseline is the size of the saved state at some time, for checking [StateIsBounded].
 type Baseline struct {
-	c     *Cluster
-	bytes int
+	c      *Cluster
+	at     time.Duration
+	bytes  int
+	byNode []int // the parts of bytes
 }
 
 // MeasureState measures the saved state, which consists of all disks except for Raft's logs. It then restarts all
@@ -21,9 +28,14 @@ func (c *Cluster) MeasureState() Baseline {
 		}
 	}
 	c.Sleep(Patience)
-	b := Baseline{c: c, bytes: c.SavedBytes()}
-	for id := labrpc.NodeID(0); c.isReplicated() && c.isServer(id); id++ {
-		b.bytes -= c.Net().Disk(id).RaftStateSize()
+	b := Baseline{c: c, at: c.Now()}
+	for id := range labrpc.NodeID(len(c.names)) {
+		disk := c.Net().Disk(id)
+		size := blackbox.SizeOf(disk)
+		if c.isReplicated() && c.isServer(id) {
+			size -= disk.RaftStateSize()
+		}
+		b.bytes, b.byNode = b.bytes+size, append(b.byNode, size)
 	}
 	c.BeginRound()
 	for _, site := range Sites() {
@@ -38,8 +50,13 @@ func (c *Cluster) MeasureState() Baseline {
 func (b Baseline) ExpectNoGrowth(during string) Baseline {
 	now := b.c.MeasureState()
 	if now.bytes > b.bytes+b.c.growth {
-		b.c.Failf(StateIsBounded, "the saved state of all nodes grew from %d to %d bytes during %s; the limit is %d more",
+		v := b.c.rules.Broken(StateIsBounded,
+			"the saved state of all nodes grew from %d to %d bytes during %s; the limit is %d more",
 			b.bytes, now.bytes, during, b.c.growth)
+		if b.c.isReplicated() {
+			explainGrowth(v, b, now)
+		}
+		b.c.Fail(v)
 	}
 	return now
 }

@@ -15,8 +15,9 @@ import (
 // down by itself would hide its service's mistakes.
 type servedRaft struct {
 	raftapi.Raft
-	groups *Groups
-	id     labrpc.NodeID
+	groups  *Groups
+	id      labrpc.NodeID
+	applyCh <-chan raftapi.ApplyMsg // the one from which the server receives
 
 	mu     sync.Mutex    // protects the fields below
 	index  raftapi.Index // of the last command that Start has accepted
@@ -49,8 +50,31 @@ func (r *servedRaft) Start(command any) (raftapi.Index, raftapi.Term, bool) {
 	if isLeader {
 		r.index, r.term = index, term
 		r.groups.entries.Add(1)
+		r.groups.proposals.count()
 	}
 	return index, term, isLeader
+}
+
+func (r *servedRaft) Snapshot(index raftapi.Index, snapshot []byte) {
+	r.groups.snapshotAt[r.id].Store(int64(r.groups.Net().Now()))
+	r.Raft.Snapshot(index, snapshot)
+}
+
+// hasStartedIn reports whether Start has accepted a command in a term.
+func (r *servedRaft) hasStartedIn(term raftapi.Term) bool {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return r.term == term
+}
+
+// isUndelivered reports whether Raft is waiting for the server to receive a message. The message is then lost.
+func (r *servedRaft) isUndelivered() bool {
+	select {
+	case _, isOpen := <-r.applyCh:
+		return isOpen
+	default:
+		return false
+	}
 }
 
 // keepLeading makes the leader of a term go on claiming to lead. It has no effect if Start hasn't been called in this

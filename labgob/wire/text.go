@@ -23,6 +23,17 @@ func (m Message) Text(max int) string {
 	return r.cut()
 }
 
+// Brief is like [Message.Text], but leaves out the fields that weren't sent because they are zero.
+func (m Message) Brief(max int) string {
+	plan, body := m.read()
+	if plan == nil {
+		return ""
+	}
+	r := renderer{buf: body, max: max, sparse: true, from: plan.dialect}
+	r.root(plan)
+	return r.cut()
+}
+
 // A renderer decodes a message into text. It stops when it has enough.
 type renderer struct {
 	buf []byte
@@ -30,8 +41,9 @@ type renderer struct {
 	max int
 	out []byte
 
-	brief bool     // for Summary
-	from  *dialect // of the sender; nil if it is in this process
+	brief  bool     // for Summary
+	sparse bool     // for Brief
+	from   *dialect // of the sender; nil if it is in this process
 }
 
 func (r *renderer) root(plan *sendPlan) {
@@ -161,6 +173,9 @@ func (r *renderer) items(begin string, item func()) {
 // fields shows the fields of a struct. If shown is not nil, these are only the fields for which
 // it returns true, without those that are zero.
 func (r *renderer) fields(n *sender, shown func(name string) bool) {
+	if shown == nil && r.sparse {
+		shown = func(string) bool { return true }
+	}
 	r.say("{")
 	next := int(r.uint()) - 1 // the next field in the bytes, or -1
 	separator := ""

@@ -23,6 +23,10 @@ type Facts struct {
 	// steps may fill the largest screen.
 	IsOnlyRecord bool `json:"only_record,omitempty"`
 
+	// IsAboutGroups is set for a failure of replicated groups. It has many details and long values, so it gets the largest
+	// screen, and its acts get whole rows.
+	IsAboutGroups bool `json:"groups,omitempty"`
+
 	// Statement is the part of the violated rule that says what must hold, or "" if that is unknown.
 	Statement string `json:"statement,omitempty"`
 

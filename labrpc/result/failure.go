@@ -98,6 +98,7 @@ type Failure struct {
 	// Only the pictures need these; see [trace.RuleError].
 	Marks          []about.Mark       `json:"-"`
 	Cycle          []trace.Dependency `json:"-"`
+	Scene          *trace.Scene       `json:"-"` // for the facts, which the same process selects
 	IsNoticedLater bool               `json:"-"` // the run went on after At
 }
 

@@ -43,8 +43,9 @@ func (w *World) Watch(node labrpc.NodeID, object any) {
 func (r *run) watchFields() (settle func()) {
 	began := time.Now()
 	w := fields.Start(fields.Options{
-		Lab:   r.result.Lab,
-		Began: began,
+		Lab:     r.result.Lab,
+		Began:   began,
+		Records: r.opt.Replicated,
 		Now: func() fields.Moment {
 			_, events := r.guards.budget.seen()
 			return fields.Moment{At: time.Since(began), Event: events, Step: int(r.watch.stepsTaken.Load())}

@@ -65,3 +65,14 @@ func (e *Event) Summary(max int) string {
 	}
 	return shorten(text, max)
 }
+
+// Brief returns the contents of a message without the fields that are zero, cut after about max bytes.
+func (e *Event) Brief(max int) string {
+	switch p := e.Payload.(type) {
+	case nil:
+		return "{}"
+	case interface{ Brief(max int) string }:
+		return p.Brief(max)
+	}
+	return e.Payload.Text(max)
+}

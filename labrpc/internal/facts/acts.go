@@ -32,6 +32,8 @@ type Act struct {
 	Moment fields.Moment
 	order  int // its position among the acts of its node at the same moment
 	times  int // how often the node has done such an act; 0 for a printed line, which the student wants to see
+
+	isAboutVariables bool // its text describes variables, although it has no Changes
 }
 
 // Line returns the act as a line below a step at a time. It repeats the time only if that is later.
@@ -48,13 +50,27 @@ func (a Act) repeats(other Act) bool {
 }
 
 // Acts returns the acts that the failure of a watched run shows, ranked, and in the order of the run.
-//
-// The nodes take turns with their most important acts, so that a busy node does not hide the one that it waits for. The
-// first node gets two places in each turn.
 func (r *Run) Acts() []Act {
 	if !r.IsWatched || r.Failure == nil {
 		return nil
 	}
+	var all []Act
+	if r.Failure.Scene != nil {
+		all = r.leaderActs()
+	} else {
+		all = r.actsInTurns()
+	}
+	all = all[:min(len(all), mostActs)]
+	for i := range all {
+		all[i].Rank = i
+	}
+	slices.SortStableFunc(all, func(a, b Act) int { return cmp.Or(earlierFirst(a, b), cmp.Compare(a.order, b.order)) })
+	return all
+}
+
+// actsInTurns lets the nodes take turns with their most important acts, so that a busy node does not hide the one that it
+// waits for. The first node gets two places in each turn.
+func (r *Run) actsInTurns() (all []Act) {
 	var byNode [][]Act
 	for _, node := range r.shownNodes() {
 		acts := slices.DeleteFunc(r.actsOf(node, r.shownUntil()), func(a Act) bool {
@@ -64,7 +80,6 @@ func (r *Run) Acts() []Act {
 			byNode = append(byNode, acts)
 		}
 	}
-	var all []Act
 	for turn := range mostActs {
 		for i, acts := range byNode {
 			share := 1
@@ -74,11 +89,6 @@ func (r *Run) Acts() []Act {
 			all = append(all, acts[min(turn*share, len(acts)):min((turn+1)*share, len(acts))]...)
 		}
 	}
-	all = all[:min(len(all), mostActs)]
-	for i := range all {
-		all[i].Rank = i
-	}
-	slices.SortStableFunc(all, func(a, b Act) int { return cmp.Or(earlierFirst(a, b), cmp.Compare(a.order, b.order)) })
 	return all
 }
 

@@ -66,11 +66,19 @@ func (r *Run) Select() *result.Facts {
 		HasPanicked: f.Cause == result.Panicked,
 		IsLoop:      f.Rule == result.EndlessLoop,
 	}
+	if f.Scene != nil {
+		facts.Heading, facts.IsAboutGroups = "Your variables on the leaders:", true
+		facts.Quotes = r.sceneQuotes()
+		for _, a := range r.Acts() {
+			facts.Rows = append(facts.Rows, a.Row)
+		}
+		return facts
+	}
 	if until := r.shownUntil(); until < f.At {
 		facts.Heading = fmt.Sprintf("The last changes and requests in your code until %s:", trace.Seconds(until))
 	}
 	if f.IsStall() {
-		facts.Quotes = r.waitQuotes()
+		facts.Quotes = r.waitQuotes(append(r.shownNodes(), trace.Nobody))
 	} else {
 		facts.Evidence = r.evidenceQuote()
 	}
@@ -83,12 +91,12 @@ func (r *Run) Select() *result.Facts {
 	return facts
 }
 
-// waitQuotes returns the lines at which goroutines were stuck at a stall: those of the nodes that it is about, and then
-// those that belong to no node, because the test has called them. It returns only lines of the lab under test, because
-// the code of an earlier lab may be the staff's.
-func (r *Run) waitQuotes() (quotes []result.Quote) {
+// waitQuotes returns the lines at which goroutines of some nodes were stuck at a stall. [trace.Nobody] stands for those
+// that the test has called. It returns only lines of the lab under test, because the code of an earlier lab may be the
+// staff's.
+func (r *Run) waitQuotes(nodes []int) (quotes []result.Quote) {
 	waits := r.waitsByNode()
-	for _, node := range append(r.shownNodes(), trace.Nobody) {
+	for _, node := range nodes {
 		who := "a goroutine"
 		if node != trace.Nobody {
 			who = r.Names[node]
@@ -162,19 +170,16 @@ type wait struct {
 // waitsByNode returns where the goroutines waited in the lab under test at the stall. If several goroutines of a node
 // waited at one line, it returns the one with the most callers, because the others have often just queued up behind it.
 func (r *Run) waitsByNode() map[int][]wait {
-	isTested := func(f *stack.Frame) bool {
-		return goroutines.OfLab(f) && strings.Contains(f.Func, "/"+r.Trace.Header.Lab+".")
-	}
 	byNode := make(map[int][]wait)
 	for _, g := range r.AtStall {
-		place := g.Frame(isTested)
-		if place == nil && isTested(&g.Creator) && g.Frame(goroutines.OfLab) == nil {
+		place := g.Frame(r.isTested)
+		if place == nil && r.isTested(&g.Creator) && g.Frame(goroutines.OfLab) == nil {
 			place = &g.Creator // as in "go peer.Call(…)"
 		}
 		if place == nil {
 			continue
 		}
-		w := wait{place: *place, callers: g.CallersOf(place, isTested), isHealthy: g.WaitsHealthily()}
+		w := wait{place: *place, callers: g.CallersOf(place, r.isTested), isHealthy: g.WaitsHealthily()}
 		w.place.Arg = "" // it differs between goroutines
 		byNode[g.Node] = append(byNode[g.Node], w)
 	}

@@ -55,7 +55,7 @@ func (r *Run) Story() (steps []explore.StoryStep, rows []result.Row, acts int) {
 		if at < 0 {
 			at = len(steps)
 		}
-		if at == 0 || a.Changes == nil && a.Place.Line != 0 {
+		if at == 0 || a.Changes == nil && !a.isAboutVariables && a.Place.Line != 0 {
 			continue // it is before the first step, or a request or a reply, which the steps show
 		}
 		acts++

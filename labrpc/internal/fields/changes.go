@@ -23,6 +23,7 @@ func changes(old, now *snapshot) (all []Change) {
 				New:       is.text,
 				IsLength:  is.isLength,
 				IsTime:    is.isTime,
+				InSlice:   is.inSlice,
 				IsTrivial: !existed && (is.isZero || old.mayOmit(path)),
 			})
 		}
@@ -37,6 +38,7 @@ func changes(old, now *snapshot) (all []Change) {
 			Old:       was.text,
 			IsLength:  was.isLength,
 			IsTime:    was.isTime,
+			InSlice:   was.inSlice,
 			IsTrivial: was.isZero,
 		}
 		is, hasShrunk := now.counterpart(path, was)

@@ -86,7 +86,7 @@ func (s *snapshot) add(path string, v value) {
 }
 
 func (s *snapshot) walk(path string, v reflect.Value, depth int) {
-	if !v.IsValid() || depth > mostDepth || s.isFull() {
+	if deepest, _ := s.limits(); !v.IsValid() || depth > deepest || s.isFull() {
 		return
 	}
 	if leaf, isLeaf := s.valueOf(v); isLeaf {
@@ -123,6 +123,10 @@ func (s *snapshot) walkStruct(path string, v reflect.Value, depth int) {
 		}
 		s.structs[at] = path
 	}
+	if s.isRecord(path, t) {
+		s.add(path, value{text: s.record(v, 0)})
+		return
+	}
 	s.isStruct[path] = true
 	v = addressable(v)
 	for i := range t.NumField() {
@@ -135,7 +139,8 @@ func (s *snapshot) walkStruct(path string, v reflect.Value, depth int) {
 		case field.Anonymous && (kind == reflect.Struct || kind == reflect.Pointer):
 			inner = path // as the student writes it
 		case kind == reflect.Pointer && field.Type.Elem().Kind() == reflect.Struct && s.isReadable(field.Type.Elem()):
-			if pointer := v.Field(i); pointer.IsNil() || !isIdentifier(field.Type.Elem()) {
+			isValue := isIdentifier(field.Type.Elem()) || s.isRecord(inner, field.Type.Elem())
+			if pointer := v.Field(i); pointer.IsNil() || !isValue {
 				s.add(inner, presence(pointer)) // the pointer itself may serve as a flag
 			}
 		}
@@ -144,7 +149,7 @@ func (s *snapshot) walkStruct(path string, v reflect.Value, depth int) {
 }
 
 func (s *snapshot) walkMap(path string, v reflect.Value, depth int) {
-	if v.Len() > mostElements {
+	if _, most := s.limits(); v.Len() > most {
 		s.add(path, value{text: strconv.Itoa(v.Len()), isLength: true, isPartial: true})
 		return
 	}
@@ -171,9 +176,10 @@ func (s *snapshot) walkMap(path string, v reflect.Value, depth int) {
 
 func (s *snapshot) walkList(path string, v reflect.Value, depth int) {
 	element := v.Type().Elem()
+	_, most := s.limits()
 	switch kind := element.Kind(); {
 	case kind == reflect.Func, kind == reflect.Chan:
-	case v.Len() > mostElements, kind == reflect.Uint8, holdsCommands(element):
+	case v.Len() > most, kind == reflect.Uint8, holdsCommands(element):
 		length := value{text: strconv.Itoa(v.Len()), isZero: v.Len() == 0, isLength: true}
 		length.isPartial = v.Len() > mostCompared
 		for i := max(0, v.Len()-mostCompared); i < v.Len(); i++ {
@@ -183,7 +189,14 @@ func (s *snapshot) walkList(path string, v reflect.Value, depth int) {
 	default:
 		s.listed[path] = v.Len()
 		for i := range v.Len() {
-			s.walk(path+"["+strconv.Itoa(i)+"]", v.Index(i), depth+1)
+			inner := path + "[" + strconv.Itoa(i) + "]"
+			s.walk(inner, v.Index(i), depth+1)
+			if s.Records && v.Kind() == reflect.Slice {
+				if leaf, isLeaf := s.values[inner]; isLeaf {
+					leaf.inSlice = true
+					s.values[inner] = leaf
+				}
+			}
 		}
 	}
 }

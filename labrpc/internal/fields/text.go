@@ -19,6 +19,7 @@ type Change struct {
 
 	IsTrivial bool // an element with the zero value was added or removed, or a value crossed a snapshot's limits
 	IsUnseen  bool // an element of a long map or slice was assigned to, but its value may be the same as before
+	InSlice   bool `json:"-"` // the field is an element of a slice, so its value may have shifted from another index
 }
 
 // Name returns the name of the value: "len(log)" or "votedFor".

@@ -17,6 +17,7 @@ type value struct {
 	isZero   bool
 	isLength bool // text is the length of a map or slice
 	isTime   bool
+	inSlice  bool // it is an element of a slice
 
 	isPartial bool // the value is a length, and hash leaves out some of the elements
 }

@@ -74,11 +74,12 @@ func (s Screen) choose(room int) (heights []int, spare int) {
 	acts := 0
 	addAct := func(i int) {
 		most := 1
-		if acts < firstActs {
+		if acts < firstActs || s.Facts.IsAboutGroups {
 			most = 2
 		}
-		if acts < mostActs || s.Roomy {
-			heights[i] = min(room, len(widest.texts(&s.Facts.Rows[i], most)))
+		height := len(widest.texts(&s.Facts.Rows[i], most))
+		if (acts < mostActs || s.Roomy) && (height <= room || !s.Facts.IsAboutGroups) {
+			heights[i] = min(room, height)
 			room -= heights[i]
 			acts++
 		}
@@ -173,6 +174,10 @@ func (s Screen) tableOf(isShown func(row int) bool) (t table) {
 				}
 			}
 		}
+		if s.Facts.IsAboutGroups { // see sentence
+			t.text = max(s.Width-t.indent(), narrowestText)
+			return t
+		}
 		width := s.Width
 		if withFiles { // in a wide terminal, the folder takes no room from the texts
 			width = max(width, min(s.Columns, width+length(s.Code.Lab+"/")))
@@ -219,6 +224,9 @@ func (t *table) fit(heights []int, spare int) {
 // texts joins the texts of an act in at most a number of rows. If they don't all fit, the setbacks come first, because
 // most rules are violated by losing something.
 func (t table) texts(r *result.Row, most int) []string {
+	if t.Facts.IsAboutGroups {
+		return t.sentence(r, most)
+	}
 	rows, areAll := t.joined(textsOf(r), most)
 	if areAll {
 		return rows
@@ -237,6 +245,20 @@ func (t table) texts(r *result.Row, most int) []string {
 	slices.SortStableFunc(sorted.Changes, func(a, b fields.Change) int { return weight(b) - weight(a) })
 	rows, _ = t.joined(textsOf(&sorted), most)
 	return rows
+}
+
+// sentence returns the text of an act, followed by its place instead of a column for that. If it is too long, the text is
+// cut and the place stays.
+func (t table) sentence(r *result.Row, most int) []string {
+	text, place := shortNumbers(plain(r.Text)), ""
+	if r.Place.Line != 0 {
+		place = " (" + t.Code.link(r.Place) + ")"
+	}
+	for width := length(text); ; width -= longestWord / 2 {
+		if rows := wrap(cut(text, width)+place, t.text, most+1); len(rows) <= most || width <= longestWord {
+			return rows[:min(len(rows), most)]
+		}
+	}
 }
 
 func (t table) joined(all []string, most int) (rows []string, areAll bool) {
@@ -261,7 +283,10 @@ func (t table) joined(all []string, most int) (rows []string, areAll bool) {
 func (t table) act(r *result.Row, height int) []string {
 	rows := t.texts(r, height)
 	first := fmt.Sprintf("%s%s%-*s  %-*s  ", timeOf(r), actMark, t.node, r.Node, t.padded, rows[0])
-	rows[0] = strings.TrimRight(first+t.paint(dim, t.place(r)), " ")
+	if !t.Facts.IsAboutGroups {
+		first += t.paint(dim, t.place(r))
+	}
+	rows[0] = strings.TrimRight(first, " ")
 	for i := 1; i < len(rows); i++ {
 		rows[i] = strings.Repeat(" ", t.indent()) + rows[i]
 	}

@@ -1,0 +1,233 @@
+package txntest
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"distlabs/lab5-kvraft/txnapi"
+	"distlabs/labrpc"
+	"distlabs/labrpc/trace"
+)
+
+// A standing is what a group's Raft says when a call is stuck.
+type standing struct {
+	leader     labrpc.NodeID
+	hasLeader  bool
+	hasStarted bool // the leader has accepted a command in its term
+	isBlocked  bool // Raft has a message for the leader, which isn't receiving from applyCh
+}
+
+// standings asks all groups. It may take a message from applyCh, so the run must fail afterwards.
+func (g *Groups) standings() (all [txnapi.Groups]standing) {
+	for _, group := range Sites() {
+		id, term := g.leader(group)
+		if term == 0 {
+			continue
+		}
+		rf := g.rafts[id].Load()
+		all[group] = standing{leader: id, hasLeader: true, hasStarted: rf.hasStartedIn(term)}
+	}
+	for group, s := range all { // only now, because finding the leaders lets the servers run
+		all[group].isBlocked = s.hasLeader && g.rafts[s.leader].Load().isUndelivered()
+	}
+	return all
+}
+
+// A wait adds the circumstances of a stuck call of part 5R to its violation.
+type wait struct {
+	account
+	call      *Call
+	needed    []labrpc.NodeID // the groups
+	standings [txnapi.Groups]standing
+	now       time.Duration
+}
+
+// explain adds all details. since is when the test began to wait.
+func (w wait) explain(since time.Duration) {
+	w.focusOn(w.needed...)
+	w.Scene.Words = append(w.Scene.Words, w.call.Keys...)
+	waited := ""
+	if since-w.call.began.At >= ms {
+		waited = ", and the test has waited since " + trace.Seconds(since)
+	}
+	verb := "needs"
+	if len(w.needed) > len(w.call.shards()) {
+		verb = "may need"
+	}
+	w.Show(w.call.began, "%s was called at %s%s. It %s %s.", w.call.Name, w.call.began.Time(), waited, verb, w.describeNeeds())
+	w.showMoves(w.call.shards()...)
+	w.showHeldUpLeaders()
+	w.Scene.Since = w.c.showRivals(w.RuleError, w.call)
+	w.showStrangers()
+	w.showFaults()
+	w.showDeposed()
+	w.showRepeated()
+	w.showLateCopies()
+	w.c.showConflicts(w.RuleError, w.call)
+}
+
+// describeNeeds returns a text such as "group 1 (led by server 5 since 51.400s) and group 2 (no leader)".
+func (w wait) describeNeeds() string {
+	var texts []string
+	for _, group := range w.needed {
+		s, text := w.standings[group], "no leader"
+		if s.hasLeader {
+			text = "led by " + w.c.names[s.leader]
+		}
+		if terms := w.c.elections.termsOf(group); s.hasLeader && len(terms) > 1 {
+			if t := terms[len(terms)-1]; t.Leader == int(s.leader) {
+				text += " since " + t.Began.Time()
+			}
+		}
+		texts = append(texts, fmt.Sprintf("group %d (%s)", group, text))
+	}
+	last := len(texts) - 1
+	return strings.TrimPrefix(strings.Join(texts[:last], ", ")+" and "+texts[last], " and ")
+}
+
+// showHeldUpLeaders names the leaders that may not be up to date. The call may wait for any group, through other calls.
+func (w wait) showHeldUpLeaders() {
+	for _, group := range Sites() {
+		s := w.standings[group]
+		leader := fmt.Sprintf("Group %d's leader, %s,", group, w.c.names[s.leader])
+		terms, snapshotAt := w.c.elections.termsOf(group), w.c.elections.snapshotAt[s.leader]
+		switch {
+		case !s.hasLeader:
+			if !slices.Contains(w.needed, group) {
+				w.Show(nil, "Group %d has no leader.", group)
+			}
+		case s.isBlocked:
+			w.Show(nil, "%s isn't receiving from applyCh, although Raft has a message for it.", leader)
+			w.Scene.Blocked = append(w.Scene.Blocked, int(s.leader))
+		case !s.hasStarted && len(terms) > 1 && terms[len(terms)-1].Began.At > w.call.began.At-w.c.CallLimit:
+			w.Show(nil, "%s hasn't called Start since its election at %s, so its Raft may not have delivered "+
+				"the previous leader's last commands.", leader, terms[len(terms)-1].Began.Time())
+			w.focusOn(group)
+		case snapshotAt > 0 && snapshotAt > w.call.began.At-w.c.CallLimit && slices.Contains(w.needed, group):
+			w.Show(nil, "%s received a leader's snapshot at %s.", leader, trace.Seconds(snapshotAt))
+		}
+	}
+}
+
+// showStrangers names an unfinished call that uses one of the call's shards but none of its keys, if no call conflicts.
+func (w wait) showStrangers() {
+	var stranger *Call
+	for _, other := range w.c.calls {
+		if other == w.call || other.began == nil || other.ended != nil {
+			continue
+		}
+		if conflict(other, w.call) {
+			return
+		}
+		if slices.ContainsFunc(other.shards(), func(shard labrpc.NodeID) bool { return slices.Contains(w.call.shards(), shard) }) {
+			stranger = other
+		}
+	}
+	if stranger != nil {
+		w.Show(stranger.began, "No unfinished call conflicts with %s. %s uses the same shard, but other keys (%s).",
+			w.call.Name, stranger, progressOf(stranger))
+		w.Scene.Since = min(w.Scene.Since, stranger.began.At)
+	}
+}
+
+// stillGoing is the time within which a request must have been sent to count as still being repeated.
+const stillGoing = 5 * time.Second
+
+// showRepeated shows the request that the call's client keeps sending, and the one that a server has kept sending longest.
+func (w wait) showRepeated() {
+	exchanges := w.c.traffic.since(w.Scene.Since)
+	var own, other, last series
+	for _, s := range seriesOf(exchanges) {
+		from := labrpc.NodeID(s[0].request.From)
+		isRepeated := s.duration() >= time.Second && s.last().request.At > w.now-stillGoing
+		switch {
+		case isRepeated && from == w.call.node && own == nil:
+			own = s
+		case isRepeated && w.c.isServer(from) && (other == nil || w.isDeposed(other[0].request.From) && !w.isDeposed(int(from))):
+			other = s
+		case from == w.call.node && s.last().request.At >= w.call.began.At:
+			if last == nil || s.last().request.ID > last.last().request.ID {
+				last = s
+			}
+		}
+	}
+	switch {
+	case own != nil:
+		w.showSeries("keeps sending", own)
+	case last != nil:
+		w.showSeries("last sent", last)
+	default:
+		w.Show(nil, "Its client hasn't sent any request for it.")
+	}
+	if other != nil {
+		w.showSeries("keeps sending", other)
+	} else if !slices.ContainsFunc(w.c.traffic.since(w.now-stillGoing), w.isFromServer) {
+		w.Show(nil, "No server has sent a request in the last %v, apart from Raft's.", stillGoing)
+	}
+}
+
+func (w wait) isFromServer(x *exchange) bool { return w.c.isServer(labrpc.NodeID(x.request.From)) }
+
+func (w wait) isDeposed(server int) bool {
+	return slices.ContainsFunc(w.c.outages, func(o outage) bool { return o.kind == apart && !o.isOver && int(o.node) == server })
+}
+
+// leads reports whether a node is its group's leader.
+func (w wait) leads(id int) bool {
+	return slices.ContainsFunc(w.standings[:], func(s standing) bool { return s.hasLeader && int(s.leader) == id })
+}
+
+// showSeries shows a request, and the last reply of each leader. Followers' replies are shown only if no leader was asked.
+func (w wait) showSeries(verb string, s series) {
+	latest := make(map[int]*exchange) // by receiver
+	for _, x := range s {
+		if x.isOver() && x.request.At > s.last().request.At-2*stillGoing {
+			latest[x.request.To] = x
+		}
+	}
+	var asked, leaders []int
+	for id := range w.c.names {
+		if latest[id] != nil {
+			asked = append(asked, id)
+			if w.leads(id) || w.isDeposed(id) {
+				leaders = append(leaders, id)
+			}
+		}
+	}
+	if leaders != nil {
+		asked = leaders
+	}
+	var outcomes []string
+	byOutcome := make(map[string][]int)
+	for _, id := range asked {
+		x := latest[id]
+		if byOutcome[x.outcome()] == nil {
+			outcomes = append(outcomes, x.outcome())
+		}
+		byOutcome[x.outcome()] = append(byOutcome[x.outcome()], id)
+		if x.isUnheard() {
+			w.Scene.Unheard = appendNew(w.Scene.Unheard, id)
+		}
+		if slices.Contains(w.needed, w.c.siteOf(labrpc.NodeID(id))) && x.reply != nil {
+			w.Cite(x.request.ID, x.reply.ID)
+		}
+	}
+	for i, outcome := range outcomes {
+		outcomes[i] = outcome + " from " + listOf("server", "and", byOutcome[outcome])
+	}
+	x, times := s.last(), "at "+s.last().request.Time()
+	if len(s) > 1 {
+		times = fmt.Sprintf("%d copies from %s to %s", len(s), s[0].request.Time(), x.request.Time())
+	}
+	w.Show(x.request, "%s %s %v (%s).", capitalised(w.c.nameOf(labrpc.NodeID(x.request.From))), verb, x, times)
+	if outcomes == nil {
+		return
+	}
+	text := "It gets " + strings.Join(outcomes, "; ") + "."
+	if !slices.ContainsFunc(asked, w.leads) {
+		text += " It isn't asking any current leader."
+	}
+	w.Detail = append(w.Detail, "  "+text)
+}
