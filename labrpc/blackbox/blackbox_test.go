@@ -47,3 +47,24 @@ func TestIdleWorkIsLeftOut(t *testing.T) {
 	busy := blackbox.Work{Duration: 2 * time.Second, Requests: 25, Bytes: 700, Saves: 3}
 	require.Equal(t, blackbox.Work{Duration: 2 * time.Second, Requests: 5, Bytes: 500}, busy.Beyond(idle))
 }
+
+// A stuck call returns when its node is stopped. The diagram would then show a result just above "did not return".
+func TestRecordsEndWithTheTest(t *testing.T) {
+	hasReturned, isRecorded := false, false
+	simtest.Run(t, simtest.Options{Nodes: 1}, func(base *simtest.World) {
+		w := blackbox.New(base)
+		w.Start(0, func(env *labrpc.Env) {
+			go func() {
+				env.Sleep(time.Hour)
+				hasReturned = true
+				w.Record(env, "call", "returns", func(*trace.Event) *trace.RuleError {
+					isRecorded = true
+					return nil
+				})
+			}()
+		})
+		w.Sleep(time.Second)
+	})
+	require.True(t, hasReturned)
+	require.False(t, isRecorded)
+}

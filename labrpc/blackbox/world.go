@@ -39,12 +39,18 @@ type World struct {
 	mu     sync.Mutex          // protects the fields below
 	checks []trace.CheckerFunc // of the recorded events, by their N
 	saves  int
+	isOver bool // the test has ended
 }
 
 // New extends a world. Call it before the nodes start.
 func New(base *simtest.World) *World {
 	w := &World{World: base}
 	w.Check(trace.CheckerFunc(w.observe))
+	w.AtEnd(func() {
+		w.mu.Lock()
+		defer w.mu.Unlock()
+		w.isOver = true
+	})
 	return w
 }
 
@@ -52,9 +58,12 @@ func New(base *simtest.World) *World {
 // order with the node's saves and crashes. If the node has crashed, nothing is recorded and check is never called.
 func (w *World) Record(env *labrpc.Env, key, value string, check trace.CheckerFunc) {
 	w.mu.Lock()
-	number := len(w.checks)
+	number, isOver := len(w.checks), w.isOver
 	w.checks = append(w.checks, check)
 	w.mu.Unlock()
+	if isOver { // a stuck call may return when its node is stopped, but the diagram must not show that as its result
+		return
+	}
 	w.Net().RecordAt(env, trace.Event{
 		Kind:  trace.State,
 		Node:  int(env.ID()),
