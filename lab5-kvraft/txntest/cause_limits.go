@@ -76,15 +76,10 @@ func sendersOf(c *Cluster, exchanges []*exchange) map[string]int {
 
 // explainGrowth adds the disk that has grown most to a violation of [StateIsBounded].
 func explainGrowth(b *trace.RuleError, before, now Baseline) {
-	c, most := now.c, 0
-	for id := range now.byNode {
-		if now.byNode[id]-before.byNode[id] > now.byNode[most]-before.byNode[most] {
-			most = id
-		}
-	}
+	c := now.c
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	id, what := labrpc.NodeID(most), "disk"
+	id, what := before.mostGrown(now), "disk"
 	a := newAccount(c, b, before.at)
 	a.Scene.Grows = true
 	if c.isServer(id) {

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"distlabs/labrpc"
+	"distlabs/labrpc/about"
 	"distlabs/labrpc/blackbox"
 )
 
@@ -53,10 +54,22 @@ func (b Baseline) ExpectNoGrowth(during string) Baseline {
 		v := b.c.rules.Broken(StateIsBounded,
 			"the saved state of all nodes grew from %d to %d bytes during %s; the limit is %d more",
 			b.bytes, now.bytes, during, b.c.growth)
+		id := b.mostGrown(now)
+		v.Mark(about.Value(id, "bytes saved before", b.byNode[id]), about.Value(id, "bytes saved afterwards", now.byNode[id]))
 		if b.c.isReplicated() {
 			explainGrowth(v, b, now)
 		}
 		b.c.Fail(v)
 	}
 	return now
+}
+
+// mostGrown returns the node whose saved state has grown most until a later measurement.
+func (b Baseline) mostGrown(now Baseline) (most labrpc.NodeID) {
+	for id := range labrpc.NodeID(len(now.byNode)) {
+		if now.byNode[id]-b.byNode[id] > now.byNode[most]-b.byNode[most] {
+			most = id
+		}
+	}
+	return most
 }

@@ -50,10 +50,15 @@ func (g *Groups) SeekOldCopies(owner labrpc.NodeID, shards ...int) {
 
 // placesOf returns the sites that may now have any of some shards, in order. A move counts until a later one has
 // returned, and that of a crashed client counts forever. c.mu must be held.
-func (c *Cluster) placesOf(shards ...labrpc.NodeID) (sites []labrpc.NodeID) {
+func (c *Cluster) placesOf(shards ...labrpc.NodeID) []labrpc.NodeID {
+	return placesAfter(c.calls, shards...)
+}
+
+// placesAfter is like [Cluster.placesOf] after the given calls.
+func placesAfter(calls []*Call, shards ...labrpc.NodeID) (sites []labrpc.NodeID) {
 	for _, shard := range shards {
 		var latest *trace.Event // the beginning of the latest move that has returned
-		for _, call := range slices.Backward(c.calls) {
+		for _, call := range slices.Backward(calls) {
 			if call.move == nil || call.move.shard != int(shard) {
 				continue
 			}

@@ -16,6 +16,7 @@ import (
 // to the dispatcher.
 type reader struct {
 	read       atomic.Pointer[func(labrpc.NodeID) []explore.State]
+	recall     atomic.Pointer[func([]trace.Event) []trace.Event] // see [World.Recall]
 	isLastLook atomic.Bool
 
 	window *trace.Window // the events in which to read; nil means all

@@ -60,6 +60,7 @@ func TestPagesInABrowser(t *testing.T) {
 		"odd traces":              drawsOddTraces,
 		"the first evidence":      opensAtTheFirstEvidence,
 		"repeated calls":          foldsRepeatedCalls,
+		"groups":                  drawsGroupsAsBoxes,
 		"ten thousand events":     drawsTenThousandEvents,
 		"the picture":             showsAMoment,
 		"logical clocks":          playsLogicalClocks,

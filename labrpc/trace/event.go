@@ -120,6 +120,7 @@ type Header struct {
 	Processors int      `json:"processors,omitempty"` // GOMAXPROCS of the run
 	Race       bool     `json:"race,omitempty"`       // whether the race detector was on
 	Nodes      []string `json:"nodes,omitempty"`      // the names of the nodes
+	Groups     *Groups  `json:"groups,omitempty"`     // nil unless nodes replicate each other
 	Evidence   []int64  `json:"evidence,omitempty"`   // the IDs of the events that show the violation, if known
 }
 

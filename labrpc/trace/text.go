@@ -25,6 +25,7 @@ type TextOptions struct {
 	Nodes      []int // if not empty, show only these nodes and their messages
 	Colour     bool  // use ANSI colours
 	PayloadMax int   // the largest size of a payload in bytes; 0 means 100, and more for evidence
+	Fold       bool  // leave out the events of the protocol in [Header.Groups], unless they show the violation
 }
 
 // WriteText writes t as a table with one line for each event. The events that show the
@@ -46,11 +47,12 @@ func WriteText(w io.Writer, t Trace, opt TextOptions) error {
 		fmt.Fprintln(out, "The events marked with > show the violation.")
 	}
 
-	shown, nodeWidth := f.around(t.Events, opt), len("node")
+	isFolded := func(e *Event) bool { return opt.Fold && t.Header.Groups.isInternal(e) && !f.shownBy(e) }
+	shown, nodeWidth := f.around(t.Events, opt, isFolded), len("node")
 	fine := false
 	for i := range t.Events {
 		if shown[i] {
-			nodeWidth = max(nodeWidth, utf8.RuneCountInString(t.Header.name(t.Events[i].Node)))
+			nodeWidth = max(nodeWidth, utf8.RuneCountInString(t.Header.fullName(t.Events[i].Node)))
 			fine = fine || isFine(at[i])
 		}
 	}
@@ -67,7 +69,7 @@ func WriteText(w io.Writer, t Trace, opt TextOptions) error {
 		}
 		writeOmitted(out, omitted, where)
 		omitted, where = 0, "between"
-		if !concerns(e, opt.Nodes) {
+		if !concerns(e, opt.Nodes) || isFolded(e) {
 			continue
 		}
 		mark, payloadMax := " ", cmp.Or(opt.PayloadMax, 100)
@@ -83,7 +85,7 @@ func WriteText(w io.Writer, t Trace, opt TextOptions) error {
 		}
 		kind := paint(opt.Colour, e.Kind, fmt.Sprintf("%-9s", e.Kind))
 		line := fmt.Sprintf("%s%7d  %12s  %s  %s  %s", mark, e.ID, time,
-			pad(t.Header.name(e.Node), nodeWidth), kind, t.Header.what(e, payloadMax))
+			pad(t.Header.fullName(e.Node), nodeWidth), kind, t.Header.what(e, payloadMax))
 		fmt.Fprintln(out, strings.TrimRight(line, " "))
 	}
 	writeOmitted(out, omitted, "after")
@@ -93,13 +95,22 @@ func WriteText(w io.Writer, t Trace, opt TextOptions) error {
 	return nil
 }
 
-// around returns for each event whether the options select it.
-func (f failure) around(events []Event, opt TextOptions) []bool {
+// around returns for each event whether the options select it. Folded events take no room in a window.
+func (f failure) around(events []Event, opt TextOptions, isFolded func(*Event) bool) []bool {
 	shown := make([]bool, len(events))
+	var counted []int // indexes of events
+	for i := range events {
+		if !isFolded(&events[i]) {
+			counted = append(counted, i)
+		}
+	}
 	show := func(id int64, size int) {
-		at, _ := slices.BinarySearchFunc(events, id, func(e Event, id int64) int { return int(e.ID - id) })
-		from := max(0, min(at-size*3/4, len(events)-size))
-		for i := from; i < min(len(events), from+size); i++ {
+		if len(counted) == 0 {
+			return
+		}
+		at, _ := slices.BinarySearchFunc(counted, id, func(i int, id int64) int { return int(events[i].ID - id) })
+		from := max(0, min(at-size*3/4, len(counted)-size))
+		for i := counted[from]; i <= counted[min(len(counted), from+size)-1]; i++ {
 			shown[i] = true
 		}
 	}
@@ -190,6 +201,14 @@ func (h Header) name(node int) string {
 		return clean(h.Nodes[node])
 	}
 	return "node " + strconv.Itoa(node)
+}
+
+// fullName is like name, but adds the node's group.
+func (h Header) fullName(node int) string {
+	if group := h.Groups.of(node); group != nil {
+		return h.name(node) + " of " + clean(group.Name)
+	}
+	return h.name(node)
 }
 
 // what describes an event, without its node and kind.

@@ -1,10 +1,12 @@
 
 // The functions that select the events to show.
 
-// newFilter returns a filter that hides only repeated messages.
-const newFilter = () => ({
-  nodes: new Set(), methods: new Set(), kinds: new Set(), onlyMatches: false, only: null, fold: true,
+// newFilter returns a filter that hides only repeated messages, and the groups' protocol unless that is evidence.
+const newFilter = data => ({
+  nodes: new Set(), methods: new Set(), kinds: new Set(), onlyMatches: false, only: null, fold: true, isBoxed: startsBoxed(data),
 });
+
+const startsBoxed = data => !!data.groups && ![...data.rings].some(i => data.events[i].internal && isMessage(data.events[i]));
 
 // isFolded returns whether repeated messages are hidden. A search and a set of selected events include them.
 const isFolded = (filter, matches) => filter.fold && !matches && !filter.only;
@@ -14,6 +16,7 @@ const isFolded = (filter, matches) => filter.fold && !matches && !filter.only;
 function shownOf(data, filter, matches, keep) {
   return data.events.map((e, i) => {
     if (i === keep || e.kind === "violation") return true;
+    if (filter.isBoxed && e.internal && !data.rings.has(i)) return false;
     if (isFolded(filter, matches) && data.fold.events.has(i)) return false;
     if (filter.only && !filter.only.has(i)) return false;
     if (filter.onlyMatches && matches && !matches.has(i)) return false;

@@ -30,7 +30,8 @@ function scaleOf(data) {
 // layout returns the height y of each event at a zoom of 1, its label, the shortened pauses,
 // the arrows of messages, and the bands of states. Only the events in shown take
 // space. Heights are whole pixels and never decrease.
-function layout(data, shown, folded) {
+function layout(data, shown, folded, isBoxed) {
+  const slots = slotsOf(data, isBoxed);
   const {events, lane} = data, scale = scaleOf(data), labels = labelsOf(data, shown, folded);
   const y = [], gaps = [];
   const lastDot = data.lanes.map(() => 0), lastText = data.lanes.map(() => 0);
@@ -39,13 +40,13 @@ function layout(data, shown, folded) {
     if (!shown[i]) { y[i] = at; return; }
     const pause = before === null ? 0 : Math.max(0, (e.at - before) * scale);
     let top = at + (before === null ? 0 : Math.max(3, Math.min(pause, SILENCE)));
-    const wide = isWide(data, e), own = lane.get(e.node);
+    const wide = isWide(data, e), own = slots[lane.get(e.node)];
     if (wide) {
       top = Math.max(top, at + 18, Math.max(0, ...lastText) + 20);
     } else {
       const send = causeOf(data, i);
       if (e.kind === "deliver" && send >= 0 && top - y[send] > FAR) labels[i] ||= "← " + contentsOf(data, i);
-      if (data.rings.has(i)) top = Math.max(top, at + 14, Math.max(0, ...lastText) + CITED);
+      if (data.rings.has(i) || data.shardsAt.has(i)) top = Math.max(top, at + 14, Math.max(0, ...lastText) + CITED);
       if (e.kind !== "drop") {
         top = Math.max(top, lastDot[own] + DOT);
         if (labels[i]) top = Math.max(top, lastText[own] + ROW);
@@ -58,7 +59,7 @@ function layout(data, shown, folded) {
     if (wide) {
       const next = top + (e.kind === "violation" ? 10 : 4);
       for (let l = 0; l < lastText.length; l++) lastText[l] = lastDot[l] = next;
-    } else if (data.rings.has(i)) { // its label may cross all lanes
+    } else if (data.rings.has(i) || data.shardsAt.has(i)) { // its label may cross all lanes
       lastText.fill(top + CITED - ROW);
       lastDot.fill(top + CITED - ROW);
     } else if (e.kind !== "drop") {
@@ -73,23 +74,27 @@ function layout(data, shown, folded) {
   for (let i = shown.lastIndexOf(true) + 1; i < events.length; i++) y[i] = height;
   return {shown, y, labels, gaps, height, keys, order: events.map((_, i) => i).filter(i => shown[i]),
           arrows: arrowsOf(data, shown, y), bands: bandsOf(data, keys, y, height),
-          downs: downsOf(data, y, height), cuts: cutsOf(data, y, height)};
+          downs: downsOf(data, y, height), cuts: cutsOf(data, y, height), isBoxed, slots, reigns: reignsOf(data, y, height)};
 }
 
 // columnsOf returns the positions of the lanes. x is undefined for a hidden lane.
-// With a zoom above 1 the lanes are wider, so that they have room for longer texts.
-function columnsOf(data, hidden, keys, available, zoom) {
+// With a zoom above 1 the lanes are wider, so that they have room for longer texts. In a box, these begin after the
+// last lane, which is pad further to the right.
+function columnsOf(data, hidden, {keys, slots}, available, zoom) {
+  const visible = [...data.lanes.keys()].filter(l => !hidden.has(data.lanes[l].node));
+  const seen = new Set(visible.map(l => slots[l])).size, inBoxes = BESIDE * (visible.length - seen);
   const last = data.events[data.events.length - 1], digits = last ? roughly(last).length : 0;
   const axis = Math.max(available < 520 ? 50 : 74, 12 + 7 * digits), inset = 16 + 11 * keys.length;
-  const room = available - axis - 4, seen = data.lanes.filter(l => !hidden.has(l.node)).length;
+  const room = available - axis - 4;
   const least = available < 520 ? 78 : 112;
-  const share = (room - inset) / Math.max(1, seen);
+  const share = (room - inset - inBoxes) / Math.max(1, seen);
   const even = Math.floor(Math.min(420, available >= 520 && share >= NARROW ? share : Math.max(least + inset, share)));
   const laneWidth = Math.floor(even * Math.min(3, Math.max(1, zoom)));
-  const width = Math.max(laneWidth * seen + inset, Math.min(room, 640));
-  let next = 0;
-  const x = data.lanes.map(l => hidden.has(l.node) ? undefined : laneWidth * next++ + inset);
-  return {x, axis, laneWidth, width, sight: Math.min(width, room)};
+  const width = Math.max(laneWidth * seen + inset + inBoxes, Math.min(room, 640));
+  const x = data.lanes.map(() => undefined);
+  visible.forEach((l, k) => { x[l] = k === 0 ? inset : x[visible[k - 1]] + (slots[l] === slots[visible[k - 1]] ? BESIDE : laneWidth); });
+  const pad = x.map((own, l) => x[visible.findLast(other => slots[other] === slots[l])] - own);
+  return {x, pad, axis, laneWidth, width, sight: Math.min(width, room)};
 }
 
 // arrowsOf returns the messages to draw, each with the event i to which it belongs.

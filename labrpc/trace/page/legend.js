@@ -25,7 +25,7 @@ function drawAxis(svg, data, g, columns, {zoom, top, bottom}) {
   for (const gap of gaps) make(svg, "text", {class: "gap", x: columns.axis - 8, y: gap.y * zoom + 4}, gapText(gap.ns));
 }
 
-function drawHeads(heads, data, columns) {
+function drawHeads(heads, data, g, columns) {
   heads.replaceChildren();
   heads.style.width = columns.axis + columns.width + "px";
   const corner = element(heads, "span", "s", "corner");
@@ -35,6 +35,10 @@ function drawHeads(heads, data, columns) {
   const fits = columns.laneWidth > 100 || data.lanes.every(l => widthOf(l.name) <= columns.laneWidth - 8);
   data.lanes.forEach((l, i) => {
     if (columns.x[i] === undefined) return;
+    if (g.isBoxed && data.boxOf.has(l.node)) {
+      if (columns.pad[i] === 0) drawBoxHead(heads, data, data.boxOf.get(l.node), columns);
+      return;
+    }
     const head = element(heads, "span", fits ? l.name : l.name.replace(/^(\S)\S* (\d+)$/u, "$1 $2"));
     head.title = l.name;
     head.style.left = columns.axis + columns.x[i] - 5 + "px";
@@ -71,12 +75,17 @@ function drawLegend(parent, data, colours) {
     make(make(svg, "g", {class: kind, transform: "translate(23,9)"}), "path", {class: "mark", d: markOf(kind.split(" ")[0])}));
   if (data.events.length > 200) row("many events: zoom in to see each of them", svg => make(svg, "path", {class: "crowd", d: "M12,2h16v3h-16zM12,6h10v3h-10zM12,10h24v3h-24z"}));
   if (data.cut || has(e => e.cut)) row("links are cut", svg => make(svg, "rect", {class: "cut", width: 46, height: 18}));
+  for (const [role, words] of [["leader", "the leader of a group"], ["deposed", "a deposed leader"]]) {
+    if (data.eras.some(era => era.nodes.some(n => roleOf(n) === role))) row(words, svg => make(svg, "line", {class: "reign " + role, x1: 23, x2: 23, y1: 0, y2: 18}));
+  }
+  if (data.shardsAt.size > 0) row("a group's shards change", svg => make(make(svg, "g", {class: "shards"}), "line", {x1: 6, x2: 40, y1: 9, y2: 9}));
   if (data.evidence.length) row("evidence of the violation", svg => make(svg, "circle", {class: "culprit", r: 8, cx: 23, cy: 9}));
   const sign = (text, words) => {
     const line = element(parent, "div", undefined, "row");
     element(line, "span", text, "sign");
     element(line, "span", words);
   };
+  if (data.groups) sign("a b?", "the group has shard a, and may have b");
   if (has(e => e.kind === "send")) sign("3×", "three identical messages");
   if (data.fold.events.size > 0) sign("again", "the count includes folded repetitions");
   for (const [key, values] of colours.seen) {

@@ -39,7 +39,7 @@ function thin(data, g, zoom, top, bottom, special) {
   ranks.forEach((rank, r) => {
     for (const i of rank) {
       const e = data.events[i], y = g.y[i] * zoom, wide = isWide(data, e);
-      const lanes = wide ? everyLane : [data.lane.get(e.kind === "drop" ? e.to : e.node)];
+      const lanes = wide ? everyLane : [g.slots[data.lane.get(e.kind === "drop" ? e.to : e.node)]];
       const row = Math.floor(y / (ROW / 2)), dot = Math.floor(y / (CLOSE / 2));
       const place = e.kind === "drop" ? e.from + " " + e.to : lanes[0];
       if (!dots.has(place)) dots.set(place, new Set());

@@ -8,7 +8,7 @@ const MAX_ZOOM = 8;
 function newView(data, hold, drawn) {
   const byId = id => document.getElementById(id);
   const scroll = byId("scroll"), body = byId("body"), plot = byId("plot"), axis = byId("axis"), strip = byId("overview");
-  const view = {zoom: 1, filter: newFilter(), matches: null, groups: new Map(), arrows: [], shown: 0};
+  const view = {zoom: 1, filter: newFilter(data), matches: null, groups: new Map(), arrows: [], shown: 0};
   let g, columns, colours, range = null, printing = false, frame = 0;
 
   const headHigh = 30; // the height of #heads; 12 more pixels are for texts at the very top
@@ -44,9 +44,13 @@ function newView(data, hold, drawn) {
     if (force || !range || range.zoom !== view.zoom || top < range.top || top + high > range.bottom && range.bottom < height()) {
       render(top - high * 0.8, top + high * 1.8);
     }
+    updateHeads(top);
     moveWindow(strip, top / height(), Math.min(1, (top + high) / height()));
     plot.style.setProperty("--left", scroll.scrollLeft + "px");
   }
+
+  // updateHeads lets the heads of the boxes describe the moment at a height.
+  const updateHeads = top => updateBoxHeads(byId("heads"), data, g.order[firstAtOrAfter(g, top / view.zoom)] ?? Infinity);
 
   view.redraw = () => refresh(true);
 
@@ -55,7 +59,7 @@ function newView(data, hold, drawn) {
   view.arrange = function (keep) {
     const anchor = g && keep !== undefined && keep >= 0 && g.shown[keep] ? keep : g ? g.order[firstAtOrAfter(g, scroll.scrollTop / view.zoom)] : undefined;
     const offset = anchor === undefined ? 0 : view.yOf(anchor) - scroll.scrollTop;
-    g = layout(data, shownOf(data, view.filter, view.matches, keep), isFolded(view.filter, view.matches));
+    g = layout(data, shownOf(data, view.filter, view.matches, keep), isFolded(view.filter, view.matches), view.filter.isBoxed);
     view.shown = g.order.length;
     if (!colours) colours = coloursOf(g.keys, g.bands);
     view.zoom = Math.min(MAX_ZOOM, Math.max(leastZoom(), view.zoom));
@@ -66,8 +70,8 @@ function newView(data, hold, drawn) {
 
   // resize adapts the view to a new width or zoom.
   view.resize = function (all) {
-    columns = columnsOf(data, view.filter.nodes, g.keys, printing ? 700 : scroll.clientWidth, view.zoom);
-    drawHeads(byId("heads"), data, columns);
+    columns = columnsOf(data, view.filter.nodes, g, printing ? 700 : scroll.clientWidth, view.zoom);
+    drawHeads(byId("heads"), data, g, columns);
     body.style.height = height() + "px";
     drawOverview(strip, data, g, strip.clientHeight, view.matches);
     if (all && !printing) refresh(true);
@@ -85,8 +89,8 @@ function newView(data, hold, drawn) {
     const fixed = (scroll.scrollTop + at) / view.zoom, before = view.zoom;
     view.zoom = Math.min(MAX_ZOOM, Math.max(leastZoom(), zoom));
     if (Math.max(1, before) !== Math.max(1, view.zoom)) {
-      columns = columnsOf(data, view.filter.nodes, g.keys, scroll.clientWidth, view.zoom);
-      drawHeads(byId("heads"), data, columns);
+      columns = columnsOf(data, view.filter.nodes, g, scroll.clientWidth, view.zoom);
+      drawHeads(byId("heads"), data, g, columns);
     }
     body.style.height = height() + "px";
     scroll.scrollTop = fixed * view.zoom - at;
@@ -141,6 +145,7 @@ function newView(data, hold, drawn) {
     const high = parent === window ? 760 : Math.max(200, innerHeight - document.querySelector("header").offsetHeight - 40), y = i >= 0 ? view.yOf(i) : kept.top / kept.zoom;
     const top = Math.max(0, Math.min(y - 0.78 * high, height() - high));
     render(top, top + high);
+    updateHeads(top);
     return () => {
       printing = false;
       view.zoom = kept.zoom;
