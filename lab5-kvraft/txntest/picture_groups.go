@@ -205,10 +205,10 @@ func (p *past) showShards(after int64) {
 	}
 }
 
-// lastMoveTo returns a text such as "M4: shard a, 1.200s to 1.350s", or "" if no shard has been moved to a group.
+// lastMoveTo returns a text such as "M4: shard a, 1.200s to 1.350s", or "" if none of a group's shards was moved there.
 func (p *past) lastMoveTo(group labrpc.NodeID) string {
 	for _, call := range slices.Backward(p.moves) {
-		if call.move.group != int(group) {
+		if call.move.group != int(group) || !slices.Contains(p.places[call.move.shard], group) {
 			continue
 		}
 		times := "since " + call.began.Time()

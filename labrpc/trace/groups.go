@@ -25,7 +25,7 @@ type Group struct {
 const (
 	ShardsKey   = "shards"         // a list; a shard with a remark may also be elsewhere
 	MovesKey    = "moves"          // a list of the groups to which shards are moving; an item's remark is the shard
-	LastMoveKey = "last move here" // describes the latest move to the group
+	LastMoveKey = "last move here" // describes the latest move of one of its shards to the group
 	NetworkKey  = "network"        // Connected, CutOff or Deposed
 	OpenCallKey = "open call"      // the name of a client's call, until it returns
 	NeedsKey    = "needs"          // a list of the groups that this call needs

@@ -72,7 +72,7 @@ func drawsGroupsAsBoxes(t *testing.T, b *browsertest.Browser) {
 	texts := func(selector string) any {
 		return p.Eval(`[...document.querySelectorAll("` + selector + `")].map(e => e.textContent).join("|")`)
 	}
-	require.Equal(t, "group 0: 0 is deposed|group 1: 2 leads", texts("#heads .box > :first-child"))
+	require.Equal(t, "group 0: deposed 0|group 1: leader 2", texts("#heads .box > :first-child"))
 	require.Equal(t, "server 0 is deposed", texts(".ev.partition text"))
 	require.Equal(t, "shards: a (leaving)|shards: a (arriving)", texts("#plot .shards text"))
 	require.Equal(t, 1, p.Count("#plot .reign.deposed"))
@@ -86,10 +86,9 @@ func drawsGroupsAsBoxes(t *testing.T, b *browsertest.Browser) {
 	require.Equal(t, "3", texts(".stage .box:not(.whole) .member.cited .short"))
 	require.Equal(t, "900", texts(".stage mark"))
 	require.Equal(t, "a|a", texts(".stage .box .unsure"))
-	require.Equal(t, "shard a", texts(".stage .move text"))
+	require.Equal(t, "a", texts(".stage .move text"))
 	require.Equal(t, 2, p.Count(".stage .link"), "the groups that the call needs")
-	require.Equal(t, "client 4 → server 0 of group 0: Get {Key:a1}|"+
-		"This request keeps being repeated. The last answer was: reply {OK:false}", texts(".stage .evidence li"))
+	require.Equal(t, "client 4 → server 0 of group 0: Get {Key:a1}", texts(".stage .evidence li"))
 	p.Key("ArrowLeft")
 	p.Key("ArrowLeft")
 	require.Contains(t, p.Text(".said"), "Server 1 now leads group 0.")

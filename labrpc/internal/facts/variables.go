@@ -82,9 +82,31 @@ func (r *Run) fieldsAt(positions func([]fields.Moment) []int64) *trace.Fields {
 		f.Replies[call] = placeOf(frame)
 	}
 	if r.Failure != nil {
-		f.Nodes = r.shownNodes()
+		f.Nodes = r.nodesOnThePage()
 	}
 	return f
+}
+
+// nodesOnThePage returns the nodes whose variables a page shows at the violation. If that is about groups, these are
+// their leaders and a client, because followers only repeat their leader's changes.
+func (r *Run) nodesOnThePage() (nodes []int) {
+	scene := r.Failure.Scene
+	if scene == nil || len(scene.Focus) == 0 {
+		return r.shownNodes()
+	}
+	if scene.Reply != nil { // of a deposed leader
+		nodes = append(nodes, scene.Reply.From)
+	}
+	for _, leader := range (&ledger{Scene: scene}).leaders()[:len(scene.Focus)] {
+		if leader != trace.Nobody && len(nodes) < mostShown-1 && !slices.Contains(nodes, leader) {
+			nodes = append(nodes, leader)
+		}
+	}
+	servers := slices.Concat(scene.Groups...)
+	if i := slices.IndexFunc(r.Failure.Nodes, func(node int) bool { return !slices.Contains(servers, node) }); i >= 0 {
+		nodes = append(nodes, r.Failure.Nodes[i])
+	}
+	return nodes
 }
 
 // lastChanges returns the last changes of a long run, and before them the last earlier change of each field.

@@ -25,6 +25,15 @@ export function placesWithBoxes(nodes, narrow) {
   return { places, frame, r: Math.min(28, 0.48 * gap) };
 }
 
+// betweenBoxes returns the place of a message from one box to another, which is below the arch. A shard that moves to the
+// next box goes around the outside if it can, where no message is in its way.
+export function betweenBoxes(a, b, isShard) {
+  const [upper, lower] = a.y < b.y ? [a, b] : [b, a], isAbove = lower.y - upper.y > half.y && upper.x * lower.x > 0;
+  if (!isShard || !isAbove) return { x: 0.15 * (a.x + b.x), y: 0.2 * (a.y + b.y) };
+  const out = a === lower ? 0.6 : 0.25; // shards that swap places don't meet
+  return { x: lower.x + Math.sign(lower.x) * out * half.x, y: upper.y + (0.6 - out) * half.y };
+}
+
 // sideBySide returns the x of one of count things around a middle. They move closer together if the box is too narrow.
 const sideBySide = (middle, i, count, gap) => middle + (i - (count - 1) / 2) * Math.min(gap, (2 * half.x - 8) / count);
 

@@ -26,11 +26,12 @@ function boxOf(name, servers, placeOf) {
   const isKnown = members.every((n) => n.down || !n.unread);
   const faults = members.flatMap((n) => (n.deposed ? [`${n.name} is deposed`] : n.down && !down ? [`${n.name} is down`] : []));
   const whole = down ? "down" : isCut && "cut off", deposed = members.find((n) => n.deposed);
+  if (isCut) faults.unshift("cut off");
   const facts = {
-    leader: leader ? `${leader.name}, term ${leader.term}` : isKnown ? "nobody" : "not read",
+    leader: leader ? `${leader.name}, term\u00a0${leader.term}` : isKnown ? "nobody" : "not read",
     shards: first.facts.shards ?? "",
     ...first.facts["last move here"] && { "last move here": first.facts["last move here"] },
-    ...(whole || faults.length > 0) && { faults: [whole, ...faults].filter(Boolean).join(", ") },
+    ...faults.length > 0 && { faults: faults.join(", ") },
   };
   return {
     name, members, down, isCut, facts, title: `${name}, leader: ${facts.leader}, shards: ${facts.shards}`,
@@ -59,35 +60,23 @@ function rowsOf(boxes, clients, wrong) {
   return { nodes, wrong: wrong && { ...wrong, nodes: [...nodes.keys()].filter((i) => nodes[i].cited) } };
 }
 
-// merged returns cited messages between boxes. Equal ones for several servers of a group become one, with the leader's answer.
-function merged(messages, nodes, boxes) {
-  const isSame = (a, b) => a.from === b.from && a.to === b.to && a.content === b.content && a.lost === b.lost;
-  return messages.filter((m, i) => messages.findIndex((other) => isSame(m, other)) === i).map((m) => {
-    const all = messages.filter((other) => isSame(m, other)), receivers = [...new Set(all.map((other) => nodes[other.receiver]))];
-    if (receivers.length < 2) return m;
-    const leader = boxes[m.to].members.find((n) => n.leads), chosen = all.find((other) => nodes[other.receiver].name === leader?.name) ?? m;
-    const title = `${nodes[m.sender]?.name ?? "the test"} → servers ${receivers.map((n) => n.short).join(", ")} of ${boxes[m.to].name}: ${m.content}`;
-    return { ...chosen, title, count: 1 };
-  });
-}
-
 // withBoxes returns a scene in which the groups come first, followed by all other nodes.
 export function withBoxes(scene, groups) {
   const { nodes, wrong } = scene, placeOf = (name) => groups.findIndex((g) => g.name === name);
   const groupOf = (id) => groups.findIndex((g) => g.nodes.includes(id)), others = [...nodes.keys()].filter((id) => groupOf(id) < 0);
   const place = (id) => (id < 0 ? -1 : groupOf(id) >= 0 ? groupOf(id) : groups.length + others.indexOf(id));
-  const moved = (m) => m && { ...m, sender: m.from, receiver: m.to, from: place(m.from ?? -1), to: place(m.to ?? -1) };
+  const moved = (m) => m && { ...m, from: place(m.from ?? -1), to: place(m.to ?? -1) };
 
   const open = others.map((id) => nodes[id]).filter((n) => "needs" in n.facts), marked = open.filter((n) => n.cited);
-  const needing = open.length <= mostNeeding ? open : marked.slice(0, mostNeeding);
+  const needing = marked.length === 0 && open.length <= mostNeeding ? open : marked.slice(0, mostNeeding);
   const boxes = groups.map((g) => boxOf(g.name, g.nodes.map((id) => nodes[id]), placeOf));
   const clients = others.map((id) => clientOf(nodes[id], needing.includes(nodes[id]), placeOf));
   const moves = boxes.flatMap((box, from) => box.moves.map(({ to, shard }) => ({
-    id: `move ${shard} ${from} ${to}`, from, to, word: `shard ${shard}`, title: `Shard ${shard} is moving from ${box.name} to ${boxes[to].name}`,
+    id: `move ${shard} ${from} ${to}`, from, to, word: shard, title: `Shard ${shard} is moving from ${box.name} to ${boxes[to].name}`,
   })));
   return {
     ...scene, moves, nodes: [...boxes, ...clients], rows: rowsOf(boxes, clients, wrong),
     messages: scene.messages.map(moved), step: moved(scene.step), clock: undefined,
-    wrong: wrong && { ...wrong, nodes: [...new Set(wrong.nodes.map(place))], messages: merged(wrong.messages.map(moved), nodes, boxes) },
+    wrong: wrong && { ...wrong, nodes: [...new Set(wrong.nodes.map(place))], messages: wrong.messages.map(moved) },
   };
 }

@@ -133,7 +133,7 @@ function updateBoxHeads(heads, data, i) {
   for (const head of era ? heads.querySelectorAll(".box") : []) {
     const group = data.groups.all[head.dataset.group], {shards, letters} = era.nodes[group.nodes[0]];
     const roles = ["leader", "deposed"].flatMap(role => group.nodes.filter(node => roleOf(era.nodes[node]) === role)
-      .map(node => node + (role === "leader" ? " leads" : " is deposed"))).join(", ");
+      .map(node => role + " " + node)).join(", ");
     const hasRoom = measure(group.name + ": " + roles, true) <= parseFloat(head.style.width);
     head.firstChild.textContent = group.name + (roles && hasRoom ? ": " + roles : "");
     head.querySelector("b").textContent = letters ?? "";
