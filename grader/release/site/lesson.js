@@ -53,6 +53,13 @@ const named = new Set(pictures.stops.flatMap((s) => s.about ?? []).map((f) => f.
 const columns = [...named].filter((key) => !(key in beside || key in notes || inPicture.includes(key) || ["fingers", "clock", "ids", "skipped"].includes(key)));
 const hasTables = columns.length > 0 || pictures.stops[0].nodes.some((n) => n.states?.log);
 
+// usesOf returns an arrow for each key of a stop's transactions.
+const usesOf = (stop) => stop.nodes.flatMap((n, from) => (JSON.parse(n.data?.transaction ?? "{}").uses ?? []).map(({ node, key, written }) =>
+  ({ from, to: node, word: `${written ? "writes" : "reads"} ${key}`, next: written })));
+
+// cast are the nodes that a lesson on transactions draws. It is empty in other lessons, which draw all nodes.
+const cast = [...new Set(pictures.stops.flatMap(usesOf).flatMap((m) => [m.from, m.to]))].sort((a, b) => a - b);
+
 // adapt reduces a node of a scene to what a stop is about.
 function adapt(node, id, stop) {
   const { states = {} } = stop.nodes[id], about = (stop.about ?? []).filter((f) => f.node === id).map((f) => f.key);
@@ -85,6 +92,10 @@ function pictureOf(stop, damaged) {
     const word = isDialogue && !m.delayed ? `${"①②③④"[arrived.indexOf(m)]} ${m.word}` : m.word;
     return { ...m, id: `${m.from} ${m.to} ${m.word}`, next: !m.delayed, lost, word, damaged: nodes[m.to].damaged && nodes[m.to].guest };
   });
+  if (cast.length > 0) {
+    const uses = usesOf(stop).map((m) => ({ ...m, id: `${m.from} ${m.word}`, isUse: true }));
+    return { ...withOnly(cast, { nodes, messages: [...drawn, ...uses], sources: [] }), sources: [], groups: [], large: true };
+  }
   const wall = cutOff.length > 0;
   return { nodes, groups: wall ? [cutOff, others] : [], wall, messages: drawn, large: true };
 }
@@ -106,7 +117,8 @@ function inWords({ nodes, groups, messages }) {
     return [n.name, n.leads && n.note !== "leader" && "leader", n.term > 0 && `term ${n.term}`, n.note, ...links].filter(Boolean).join(", ");
   });
   if (groups.length) sentences.push(`cut off from the others: ${groups[0].map(name).join(" and ")}`);
-  for (const m of messages) sentences.push(`${m.lost ? "lost " : m.delayed ? "delayed " : ""}message from ${name(m.from)} to ${name(m.to)}: ${m.word}`);
+  for (const m of messages.filter((m) => m.isUse)) sentences.push(`${name(m.from)} ${m.word}`);
+  for (const m of messages.filter((m) => !m.isUse)) sentences.push(`${m.lost ? "lost " : m.delayed ? "delayed " : ""}message from ${name(m.from)} to ${name(m.to)}: ${m.word}`);
   return `${sentences.map(capital).join(". ")}.`;
 }
 
