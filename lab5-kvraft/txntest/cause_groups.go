@@ -1,6 +1,7 @@
 package txntest
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -146,10 +147,12 @@ func (a account) describeLeader(terms []trace.Term) string {
 	return text + "."
 }
 
-// showFaults describes the first faults that hadn't ended when the scene began, or else the last ones before it.
+// showFaults describes the first faults that hadn't ended when the scene began. Unless one of them has hit a single server
+// or restarted a group, it adds the last such fault before that. It leaves out the crashes of idle clients.
 func (a account) showFaults() {
 	const most = 3
 	var during, before []string
+	hasHitServer := false
 	for i := 0; i < len(a.c.outages); i++ {
 		o := a.c.outages[i]
 		subject := a.c.subjectOf(o)
@@ -158,8 +161,11 @@ func (a account) showFaults() {
 			i += txnapi.Replicas - 1
 		}
 		isInFocus := slices.Contains(a.Scene.Focus, int(a.c.siteOf(o.node)))
+		isInSentence := a.Late && o.kind == cutOff && !o.isOver && (o.from-a.calls[0].began.At).Abs() < ms
 		switch {
+		case isInSentence, o.kind == down && !a.c.isServer(o.node) && o.interrupted == nil:
 		case !o.isOver || o.until >= a.Scene.Since:
+			hasHitServer = hasHitServer || o.kind != cutOff && a.c.isServer(o.node)
 			during = append(during, o.describe(subject))
 			if o.crash != nil {
 				a.Cite(o.crash.ID)
@@ -168,10 +174,13 @@ func (a account) showFaults() {
 			before = append(before, o.describe(subject))
 		}
 	}
+	if link := a.c.groups.lastBadLink; link.text != "" && link.until >= a.Scene.Since && !a.c.FollowsSchedule() { // or else it is a step
+		during = slices.Insert(during, 0, fmt.Sprintf("At %s, the test set the links %s.", trace.Seconds(link.from), link.text))
+	}
 	if more := len(during) - most; more > 0 {
 		during = append(during[:most], fmt.Sprintf("Further faults since then: %d.", more))
 	}
-	if len(during) < most {
+	if !hasHitServer {
 		during = append(before[max(0, len(before)-1):], during...)
 	}
 	if len(during) > 0 {
@@ -209,7 +218,7 @@ func (a account) showDeposed() {
 			if x.request.To == int(o.node) && (replied == nil || usual(x) <= usual(replied)) {
 				replied = x
 			}
-			if x.request.From == int(o.node) && x.request.At > o.from && (sent == nil || usual(x) <= usual(sent)) {
+			if x.request.From == int(o.node) && x.request.At > o.from {
 				sent = x
 			}
 		}
@@ -228,33 +237,22 @@ func (a account) showDeposed() {
 	}
 }
 
-// showLateCopies counts the old requests that have reached the groups in focus, and gives the last one from another group
-// as an example.
+// showLateCopies counts the old requests that have reached the groups in focus. Its example is the largest one for the
+// first of these groups, because that one can overwrite the most.
 func (a account) showLateCopies() {
-	var example lateCopy
-	count := 0
-	for _, late := range a.c.traffic.late {
-		if !slices.Contains(a.Scene.Focus, int(a.c.siteOf(labrpc.NodeID(late.request.To)))) {
-			continue
-		}
-		if count++; count == 1 || a.weightOf(late) >= a.weightOf(example) {
-			example = late
-		}
+	rank := func(late lateCopy) int {
+		return slices.Index(a.Scene.Focus, int(a.c.siteOf(labrpc.NodeID(late.request.To))))
 	}
-	if count > 0 {
-		a.Show(example.arrival, "Requests that arrived late: %d. For example, %s got %v at %s, which %s had sent at %s.",
-			count, a.c.names[example.request.To], example.exchange, example.arrival.Time(),
-			a.c.nameOf(labrpc.NodeID(example.request.From)), example.request.Time())
+	all := slices.DeleteFunc(slices.Clone(a.c.traffic.late), func(late lateCopy) bool { return rank(late) < 0 })
+	if len(all) == 0 {
+		return
 	}
-}
-
-// weightOf prefers late requests between servers, and then those to the group that is most in focus.
-func (a account) weightOf(late lateCopy) int {
-	weight := -slices.Index(a.Scene.Focus, int(a.c.siteOf(labrpc.NodeID(late.request.To))))
-	if a.c.isServer(labrpc.NodeID(late.request.From)) {
-		weight += txnapi.Groups
-	}
-	return weight
+	x := slices.MinFunc(all, func(x, y lateCopy) int {
+		return cmp.Or(rank(x)-rank(y), y.request.Bytes-x.request.Bytes, cmp.Compare(y.arrival.ID, x.arrival.ID))
+	})
+	a.Show(x.arrival, "Requests that arrived late: %d. At %s, for example, group %d got one that %s had sent at %s: %v.",
+		len(all), x.arrival.Time(), a.Scene.Focus[rank(x)], a.c.nameOf(labrpc.NodeID(x.request.From)), x.request.Time(),
+		x.exchange)
 }
 
 // explainResults adds the circumstances of wrong results that involve some keys.
@@ -265,28 +263,35 @@ func (a account) explainResults(keys []string) {
 	}
 	shards = slices.Compact(slices.Sorted(slices.Values(shards)))
 	a.Scene.Words = append(a.Scene.Words, keys...)
-	var sources []string
-	for _, call := range slices.Backward(a.calls) {
-		if call.ended == nil {
-			continue
-		}
-		if x := a.c.traffic.lastReplyTo(call); x != nil && a.c.isServer(labrpc.NodeID(x.reply.From)) {
-			group := a.c.siteOf(labrpc.NodeID(x.reply.From))
-			sources = append(sources, fmt.Sprintf("%s's from %s of group %d", call.Name, a.c.names[x.reply.From], group))
-			if !slices.Contains(a.c.placesOf(call.shards()...), group) {
-				a.focusOn(group)
-			}
-		}
-	}
+	a.showStrayReply()
 	a.focusOn(a.c.placesOf(shards...)...)
-	if sources != nil {
-		a.Show(nil, "The clients' last replies came: %s.", strings.Join(sources, ", "))
-	}
 	a.showMoves(shards...)
 	a.showFaults()
 	a.showDeposed()
 	a.showElections()
 	a.showLateCopies()
+}
+
+// showStrayReply says if a call got its last reply from a group that should have none of its shards.
+func (a account) showStrayReply() {
+	for _, call := range a.calls {
+		isSuperseded := func(shard labrpc.NodeID) bool {
+			return slices.ContainsFunc(a.movesOf(shard), func(m *Call) bool { return m.ended == nil || m.ended.ID > call.began.ID })
+		}
+		if call.ended == nil || slices.ContainsFunc(call.shards(), isSuperseded) {
+			continue
+		}
+		x := a.c.traffic.lastReplyTo(call)
+		if x == nil {
+			continue
+		}
+		group := a.c.siteOf(labrpc.NodeID(x.reply.From))
+		if group < txnapi.Groups && !slices.Contains(a.c.placesOf(call.shards()...), group) {
+			a.Show(x.reply, "%s's last reply came from %s, although group %d should have none of its shards.",
+				call.Name, a.c.names[x.reply.From], group)
+			a.focusOn(group)
+		}
+	}
 }
 
 // listOf returns a text such as "group 1", "groups 0, 2 and 3" or "group 1 or 2".

@@ -214,6 +214,7 @@ func (w wait) showSeries(verb string, s series) {
 			w.Cite(x.request.ID, x.reply.ID)
 		}
 	}
+	slices.SortStableFunc(outcomes, func(a, b string) int { return len(byOutcome[a]) - len(byOutcome[b]) })
 	for i, outcome := range outcomes {
 		outcomes[i] = outcome + " from " + listOf("server", "and", byOutcome[outcome])
 	}

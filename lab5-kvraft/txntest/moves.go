@@ -19,10 +19,14 @@ func (g *Groups) BeginMove(client labrpc.NodeID, shard, group int) *Call {
 	if !g.isIdle(client) {
 		return nil
 	}
-	call := &Call{move: &move{shard, group}}
-	call.Name = "M" + strings.TrimPrefix(g.newName(), "T")
+	return g.beginMove(client, "M"+strings.TrimPrefix(g.newName(), "T"), &move{shard, group})
+}
+
+// beginMove begins a move on an idle client.
+func (g *Groups) beginMove(client labrpc.NodeID, name string, m *move) *Call {
+	call := &Call{Name: name, move: m}
 	return g.launch(g.nodeOf(client), call, func(clerk Clerk) txnapi.Values {
-		clerk.(Mover).Move(shard, group)
+		clerk.(Mover).Move(m.shard, m.group)
 		return nil
 	})
 }

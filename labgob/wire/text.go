@@ -23,7 +23,7 @@ func (m Message) Text(max int) string {
 	return r.cut()
 }
 
-// Brief is like [Message.Text], but leaves out the fields that weren't sent because they are zero.
+// Brief is like [Message.Text], but leaves out the fields that weren't sent because they are zero, and binary data.
 func (m Message) Brief(max int) string {
 	plan, body := m.read()
 	if plan == nil {
@@ -146,6 +146,10 @@ func (r *renderer) self(n *sender) {
 func (r *renderer) bytes(s string) {
 	if utf8.ValidString(s) && strings.IndexFunc(s, func(c rune) bool { return !strconv.IsPrint(c) }) < 0 {
 		r.out = strconv.AppendQuote(r.out, s)
+		return
+	}
+	if r.sparse {
+		r.say("(binary)")
 		return
 	}
 	r.say("0x")

@@ -12,6 +12,16 @@ func isRound(s Step) bool { return s.Kind == Act && s.Method == Round }
 // lastRounds returns the steps of the last one, two or four rounds if they fail by themselves, or else all steps. The
 // result has no marks.
 func (s *Search) lastRounds(steps []Step, seed uint64) []Step {
+	for _, last := range endingsOf(steps) {
+		if t := s.try(Replay(last), seed); t.Fails && t.Rule == s.Rule {
+			return last
+		}
+	}
+	return slices.DeleteFunc(slices.Clone(steps), isRound)
+}
+
+// endingsOf returns the steps of the last one, two and four rounds without their marks, each beginning at time 0.
+func endingsOf(steps []Step) (endings [][]Step) {
 	var marks []int
 	for i, step := range steps {
 		if isRound(step) {
@@ -24,12 +34,9 @@ func (s *Search) lastRounds(steps []Step, seed uint64) []Step {
 		for i := range last {
 			last[i].At -= steps[first].At
 		}
-		if len(last) == 0 || len(last) >= endless {
-			continue
-		}
-		if t := s.try(Replay(last), seed); t.Fails && t.Rule == s.Rule {
-			return last
+		if len(last) > 0 && len(last) < endless {
+			endings = append(endings, last)
 		}
 	}
-	return slices.DeleteFunc(slices.Clone(steps), isRound)
+	return endings
 }

@@ -69,6 +69,8 @@ func (s *Script) Next(v *View) (*Step, time.Duration) {
 		found, until := v.find(step), at+late
 		if step.Kind != Act && step.Kind != Pause {
 			until = max(until, at+s.Patience)
+		} else if o := v.s.options[step.offer()]; o != nil {
+			until = max(until, at+o.Patience)
 		}
 		if found == nil && v.Now < until {
 			return nil, until

@@ -8,6 +8,7 @@ import (
 	"net/url"
 	"time"
 
+	"distlabs/labrpc/explore"
 	"distlabs/labrpc/order"
 	"distlabs/labrpc/result"
 	"distlabs/labrpc/simtest"
@@ -85,7 +86,7 @@ func (s *server) filmFirst() string {
 // link to it, or "" if there is none.
 func (s *server) loadShortRun(headline string, out io.Writer) (link string) {
 	s.compiled = s.readCode()
-	if _, err := s.program.Ask(order.Request{}); err != nil {
+	if _, err := s.program.Ask(order.Request{Steps: []explore.Step{{Kind: explore.Wait}}}); err != nil {
 		return "" // the test's nodes can't follow schedules
 	}
 	fmt.Fprintln(out, "Looking for a short run …")

@@ -33,7 +33,8 @@ type Act struct {
 	order  int // its position among the acts of its node at the same moment
 	times  int // how often the node has done such an act; 0 for a printed line, which the student wants to see
 
-	isAboutVariables bool // its text describes variables, although it has no Changes
+	isAboutVariables bool   // its text describes variables, although it has no Changes
+	variable         string // the one that differs, if the act is about a handover
 }
 
 // Line returns the act as a line below a step at a time. It repeats the time only if that is later.

@@ -52,20 +52,21 @@ func (l *ledger) takeover(old, next trace.Term) (acts []Act) {
 	add := func(h *holding, format string, args ...any) {
 		text := fmt.Sprintf("takes over group %d ", next.Group) + fmt.Sprintf(format, args...)
 		a := l.act(next.Leader, momentOf(next.Began), h.Place, text)
+		a.variable = h.variable
 		acts = append(acts, a)
 	}
 	for _, all := range byVariable(l.mentionedFirst(lacked)) {
 		h := all[0]
 		if other := sameField(after, h); other != nil {
-			add(h, "with %s, where %s had %s at %s%s", other, whose, h.New, end.Time(), andSimilar(all))
+			add(h, "with %s, where %s had %s%s", other, whose, h.New, andSimilar(all))
 		} else {
-			add(h, "without %s, which %s had at %s%s", h, whose, end.Time(), andSimilar(all))
+			add(h, "without a value that %s had: %s%s", whose, h, andSimilar(all))
 		}
 	}
 	acts = acts[:min(len(acts), mostDifferences)]
 	if all := byVariable(l.mentionedFirst(kept)); all != nil {
 		h := all[0][0]
-		add(h, "with %s, which %s didn't have at %s%s", h, whose, end.Time(), andSimilar(all[0]))
+		add(h, "with a value that %s didn't have: %s%s", whose, h, andSimilar(all[0]))
 	}
 	return acts
 }
@@ -96,9 +97,11 @@ func (l *ledger) arrival(m trace.Move) (acts []Act) {
 	})
 	slices.SortStableFunc(lacked, newestFirst)
 	for _, all := range byVariable(l.mentionedFirst(lacked)) {
-		text := fmt.Sprintf("gets the values that %s gave up during %s, but not %s%s",
+		text := fmt.Sprintf("gets values that %s gave up during %s, but not %s%s",
 			l.names[from.node], m.Name, all[0], andSimilar(all))
-		acts = append(acts, l.act(to.node, to.Moment, all[0].endPlace, text))
+		a := l.act(to.node, to.Moment, all[0].endPlace, text)
+		a.variable = all[0].variable
+		acts = append(acts, a)
 	}
 	return acts[:min(len(acts), mostDifferences)]
 }

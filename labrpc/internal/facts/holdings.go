@@ -23,6 +23,7 @@ type holding struct {
 	isFirst    bool // the server began with it
 	isReplaced bool // it ended because its field got another value
 	isHidden   bool // it may not have ended; see fields.Change.IsHidden
+	isLeftover bool // it is shown as one; see [ledger.leftovers]
 	diedWith   bool // it ended with a crash
 }
 
@@ -145,7 +146,7 @@ func (l *ledger) mayLead(node int, event int64) bool {
 // echoTime is the time within which a follower repeats a change of its leader.
 const echoTime = time.Second
 
-// replicatedVariables returns the variables of which another server of the group has repeated at least a third of the
+// replicatedVariables returns the variables of which a follower has repeated at least a third of the
 // leaders' changes. A follower may execute several commands between two looks, so it doesn't show all of them.
 func (l *ledger) replicatedVariables() map[string]bool {
 	byIdentity := make(map[identity][]*holding)
@@ -159,7 +160,8 @@ func (l *ledger) replicatedVariables() map[string]bool {
 		for _, h := range s.gained {
 			isEcho := func(other *holding) bool {
 				isSoon := (other.since.At - h.since.At).Abs() < echoTime
-				return isSoon && other.node != h.node && !other.isFirst && l.groupOf(other.node) == l.groupOf(h.node)
+				return isSoon && other.node != h.node && !other.isFirst && l.groupOf(other.node) == l.groupOf(h.node) &&
+					!l.mayLead(other.node, other.since.Event)
 			}
 			if balance[h.variable]--; slices.ContainsFunc(byIdentity[h.identity()], isEcho) {
 				balance[h.variable] += 3

@@ -41,6 +41,12 @@ func (r *Run) leaderActs() []Act {
 		losses = append(losses, l.arrival(m)...)
 	}
 	slices.SortStableFunc(losses, func(a, b Act) int { return earlierFirst(b, a) })
+	isShown := make(map[string]bool) // a test repeats its faults, and the last loss is the likeliest cause
+	losses = slices.DeleteFunc(losses, func(a Act) bool {
+		isRepeated := isShown[a.variable]
+		isShown[a.variable] = true
+		return isRepeated
+	})
 	if r.Failure.IsStall() {
 		leftovers = l.leftovers()
 	}
@@ -89,6 +95,10 @@ func (l *ledger) leftovers() (acts []Act) {
 		for _, all := range byVariable(state) {
 			for i, h := range all[:min(2, len(all))] {
 				text := "still has " + h.String()
+				h.isLeftover = true
+				if n := l.timesAdded(h); n > 1 {
+					text += fmt.Sprintf(", which it has added %d times", n)
+				}
 				if i > 0 {
 					text += andSimilar(all[1:])
 				}
@@ -101,6 +111,19 @@ func (l *ledger) leftovers() (acts []Act) {
 		}
 	}
 	return append(acts, local...)
+}
+
+// timesAdded counts how often a server has gained the value of a holding since it last started.
+func (l *ledger) timesAdded(h *holding) (n int) {
+	for _, other := range slices.Backward(l.byNode[h.node]) {
+		if other.identity() == h.identity() {
+			if other.diedWith {
+				break
+			}
+			n++
+		}
+	}
+	return n
 }
 
 // growth returns the leaders' collections that have more elements than at the beginning of the scene, the one that has
@@ -229,7 +252,7 @@ func (l *ledger) changes(isStall bool) []Act {
 				a.times = -l.mentions(e.holding)
 			}
 			a.times += shown[own]
-			if shown[own]++; !isStall || shown[own] <= 2 && (e.isLoss || e.until != never || !e.InSlice) {
+			if shown[own]++; !isStall || shown[own] <= 2 && (e.isLoss || !e.isLeftover) {
 				acts = append(acts, a)
 			}
 		}
@@ -248,20 +271,48 @@ func (l *ledger) bulkChange(s step, edits []edit) (_ Act, isBulk bool) {
 			}
 		}
 		if len(byVariable(all)) >= bulk && first.place().Line != 0 {
-			a := l.act(s.node, s.Moment, first.place(), fmt.Sprintf("%s, and %d more values", first, len(all)-1))
-			a.times = -3
+			verb, whole := "adds", commonPath(all)
+			if first.isLoss {
+				verb = "removes"
+			}
+			text := fmt.Sprintf("%s, and %d more values", first, len(all)-1)
+			if whole != "" {
+				text = fmt.Sprintf("%s %s with %d values, such as %s", verb, whole, len(all),
+					strings.Replace(first.holding.String(), whole+".", "", 1))
+			}
+			a := l.act(s.node, s.Moment, first.place(), text)
+			a.times = -2 - l.mentions(first.holding)
 			return a, true
 		}
 	}
 	return Act{}, false
 }
 
-// mentions counts the scene's words in a holding.
+// commonPath returns the element that contains all of some holdings, such as "shards[1]", or "".
+func commonPath(all []*holding) string {
+	for path := all[0].Field; strings.Contains(path, "]."); {
+		path = path[:strings.LastIndex(path, "].")+1]
+		if !slices.ContainsFunc(all, func(h *holding) bool { return !strings.HasPrefix(h.Field, path+".") }) {
+			return path
+		}
+	}
+	return ""
+}
+
+// mentions returns 2 if a holding's field has one of the scene's words as a key, 1 if only its value has one, or else 0.
 func (l *ledger) mentions(h *holding) int {
-	text := h.Field + h.New
-	return countOf(l.Words, func(word string) bool {
-		return strings.Contains(text, `"`+word+`"`) || strings.Contains(text, `"`+word+`(`)
-	})
+	has := func(text string) bool {
+		return slices.ContainsFunc(l.Words, func(word string) bool {
+			return strings.Contains(text, `"`+word+`"`) || strings.Contains(text, `"`+word+`(`)
+		})
+	}
+	switch {
+	case has(h.Field):
+		return 2
+	case has(h.New):
+		return 1
+	}
+	return 0
 }
 
 // mentionedFirst moves the holdings that mention the scene to the front.
@@ -302,7 +353,7 @@ func (r *Run) blockedLoop(node int) (q result.Quote, ok bool) {
 		if !ok || place.Line < q.Place.Line { // the order of a dump is not always the same
 			caption := r.Names[node] + " still waits here"
 			if len(frames) > 1 {
-				caption += ", in " + frames[0].String()
+				caption += " for " + frames[len(frames)-2].Name()
 			}
 			q, ok = result.Quote{Place: place, Caption: caption}, true
 		}

@@ -39,7 +39,7 @@ func (s Screen) history(room int) (lines []string) {
 	s.Facts.Rows = Folded(s.Facts.Rows)
 	rows := s.Facts.Rows
 	heights, spare := s.choose(room)
-	if s.Facts.IsOnlyRecord && lacksStep(s.Facts, heights) && room > 1 {
+	if (s.Facts.IsOnlyRecord || s.Facts.IsAboutGroups) && lacksStep(s.Facts, heights) && room > 1 {
 		lines = s.wrap("    ", "    ", Omission().Text, 1)
 		heights, spare = s.choose(room - 1)
 	}
@@ -74,8 +74,11 @@ func (s Screen) choose(room int) (heights []int, spare int) {
 	acts := 0
 	addAct := func(i int) {
 		most := 1
-		if acts < firstActs || s.Facts.IsAboutGroups {
-			most = 2
+		if acts < firstActs {
+			most++
+		}
+		if s.Facts.IsAboutGroups {
+			most++
 		}
 		height := len(widest.texts(&s.Facts.Rows[i], most))
 		if (acts < mostActs || s.Roomy) && (height <= room || !s.Facts.IsAboutGroups) {
@@ -85,7 +88,7 @@ func (s Screen) choose(room int) (heights []int, spare int) {
 		}
 	}
 	first := len(heights) // the first step that is shown; the later ones are shown too
-	if s.Facts.IsOnlyRecord || !slices.ContainsFunc(s.Facts.Rows, func(r result.Row) bool { return r.IsStep() }) {
+	if s.Facts.IsOnlyRecord || s.Facts.IsAboutGroups || !slices.ContainsFunc(s.Facts.Rows, func(r result.Row) bool { return r.IsStep() }) {
 		first = 0 // no act waits for its step
 	}
 	var early []int // acts whose steps are not shown yet
@@ -123,7 +126,11 @@ func byImportance(f result.Facts) (order []int) {
 	}
 	slices.SortStableFunc(acts, func(a, b int) int { return cmp.Compare(f.Rows[a].Rank, f.Rows[b].Rank) })
 	first := min(firstSteps, len(steps))
-	if kept := min(keptActs, len(acts)); f.IsOnlyRecord {
+	kept := min(keptActs, len(acts))
+	if f.IsAboutGroups { // the details state the calls and faults too
+		return slices.Concat(acts[:kept], steps, acts[kept:])
+	}
+	if f.IsOnlyRecord {
 		return slices.Concat(steps[:first], acts[:kept], steps[first:], acts[kept:])
 	}
 	order = append(order, steps[:first]...)

@@ -57,6 +57,10 @@ func addShortRun(o *run.Outcome, s *screen.Screen) bool {
 		setMessage(o.Job.Lab, s, m)
 		short.Heading = "The last steps of the short run:"
 	}
+	if short.IsAboutGroups {
+		facts.IsAboutGroups, facts.Quotes = true, short.Quotes
+		short.Heading = "The steps of the short run, and your variables on the leaders:"
+	}
 	facts.Evidence = nil // it belongs to the long run
 	facts.Heading = short.Heading
 	facts.Rows = short.Rows
