@@ -81,7 +81,7 @@ func explainGrowth(b *trace.RuleError, before, now Baseline) {
 	defer c.mu.Unlock()
 	id, what := before.mostGrown(now), "disk"
 	a := newAccount(c, b, before.at)
-	a.Scene.Grows = true
+	a.Scene.GrewUntil = now.at
 	if c.isServer(id) {
 		what = "snapshot"
 		a.focusOn(c.siteOf(id))

@@ -95,7 +95,7 @@ func (w wait) showHeldUpLeaders() {
 		terms, snapshotAt := w.c.elections.termsOf(group), w.c.elections.snapshotAt[s.leader]
 		switch {
 		case !s.hasLeader:
-			if !slices.Contains(w.needed, group) {
+			if !slices.Contains(w.needed, group) && !isGroupDown(w.c, group) {
 				w.Show(nil, "Group %d has no leader.", group)
 			}
 		case s.isBlocked:

@@ -17,7 +17,8 @@ type Scene struct {
 	Reply   *Event // a reply whose line is worth quoting; may be nil
 	Blocked []int  // the servers that have stopped executing their logs
 	Unheard []int  // the servers whose handlers take longer than a call may
-	Grows   bool   // the state has grown too much since Since
+
+	GrewUntil time.Duration // if not 0, the state has grown too much between Since and this time
 }
 
 // A Term is the time in which a server leads its group. It lasts until the group's next term begins.

@@ -21,11 +21,15 @@ const (
 
 // takeovers returns how the new leaders of a group differ from their predecessors, the latest first.
 func (l *ledger) takeovers(group, most int) (acts []Act) {
-	terms := slices.DeleteFunc(slices.Clone(l.Terms), func(t trace.Term) bool { return t.Group != group })
+	terms := l.termsOf(group)
 	for i := len(terms) - 1; i > 0 && len(acts) < most; i-- {
 		acts = append(acts, l.takeover(terms[i-1], terms[i])...)
 	}
 	return acts
+}
+
+func (l *ledger) termsOf(group int) []trace.Term {
+	return slices.DeleteFunc(slices.Clone(l.Terms), func(t trace.Term) bool { return t.Group != group })
 }
 
 func (l *ledger) takeover(old, next trace.Term) (acts []Act) {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"math"
 	"slices"
+	"strings"
 	"time"
 
 	"distlabs/labrpc/internal/fields"
@@ -67,8 +68,8 @@ type ledger struct {
 	byNode map[int][]*holding // in the order of their beginnings
 	steps  []step             // those of leaders, without restarts
 
-	// isReplicated holds the variables that change in the same way on the servers of a group. The others, such as the
-	// handlers that are waiting, differ between servers for good reasons.
+	// isReplicated holds the fields with a variable that changes in the same way on the servers of a group. The others,
+	// such as the handlers that are waiting, differ between servers for good reasons.
 	isReplicated map[string]bool
 }
 
@@ -88,7 +89,7 @@ func (r *Run) ledger() *ledger {
 			l.steps = append(l.steps, s)
 		}
 	}
-	l.isReplicated = l.replicatedVariables()
+	l.isReplicated = l.replicatedFields()
 	return l
 }
 
@@ -146,9 +147,9 @@ func (l *ledger) mayLead(node int, event int64) bool {
 // echoTime is the time within which a follower repeats a change of its leader.
 const echoTime = time.Second
 
-// replicatedVariables returns the variables of which a follower has repeated at least a third of the
-// leaders' changes. A follower may execute several commands between two looks, so it doesn't show all of them.
-func (l *ledger) replicatedVariables() map[string]bool {
+// replicatedFields returns the fields with a variable of which a follower has repeated at least a third of the leaders'
+// changes. A follower may execute several commands between two looks, so it doesn't show all of them.
+func (l *ledger) replicatedFields() map[string]bool {
 	byIdentity := make(map[identity][]*holding)
 	for _, all := range l.byNode {
 		for _, h := range all {
@@ -170,10 +171,19 @@ func (l *ledger) replicatedVariables() map[string]bool {
 	}
 	isReplicated := make(map[string]bool)
 	for variable, n := range balance {
-		isReplicated[variable] = n >= 0
+		isReplicated[outerField(variable)] = isReplicated[outerField(variable)] || n >= 0
 	}
 	return isReplicated
 }
+
+// outerField returns the field of the server's struct that holds a variable.
+func outerField(variable string) string {
+	field, _, _ := strings.Cut(variable, ".")
+	return field
+}
+
+// isShared reports whether a holding belongs to the replicated state.
+func (l *ledger) isShared(h *holding) bool { return l.isReplicated[outerField(h.variable)] }
 
 // stateAt returns the values that a server had just before an event, the newest first.
 func (l *ledger) stateAt(node int, event int64) (state []*holding) {
@@ -187,7 +197,7 @@ func (l *ledger) stateAt(node int, event int64) (state []*holding) {
 
 // shared returns those of some holdings that belong to the replicated state and aren't zero.
 func (l *ledger) shared(all []*holding) []*holding {
-	return slices.DeleteFunc(slices.Clone(all), func(h *holding) bool { return h.IsTrivial || !l.isReplicated[h.variable] })
+	return slices.DeleteFunc(slices.Clone(all), func(h *holding) bool { return h.IsTrivial || !l.isShared(h) })
 }
 
 // byVariable divides holdings by their variables, in the order of each variable's first one.

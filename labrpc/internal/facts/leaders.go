@@ -20,7 +20,6 @@ import (
 const (
 	mostLosses    = 3 // acts about handovers that come before all others
 	mostLeftovers = 4 // likewise, the values that leaders still have
-	bulk          = 3 // the number of variables from which a step has moved or replaced a whole state
 	rarity        = 8 // a line is unusual if other lines change its variable in the same way this many times as often
 )
 
@@ -30,10 +29,13 @@ func (r *Run) leaderActs() []Act {
 		return nil
 	}
 	l := r.ledger()
-	if l.Grows {
-		return slices.Concat(l.growth(), l.leftovers())
+	if l.GrewUntil > 0 {
+		leftovers, _ := l.leftovers(func(h *holding) bool {
+			return l.Since < h.since.At && h.since.At <= l.GrewUntil && l.GrewUntil < h.until.At
+		})
+		return slices.Concat(l.growth(), leftovers)
 	}
-	var losses, leftovers []Act
+	var losses, leftovers, local []Act
 	for _, group := range l.Focus {
 		losses = append(losses, l.takeovers(group, mostLosses)...)
 	}
@@ -48,10 +50,11 @@ func (r *Run) leaderActs() []Act {
 		return isRepeated
 	})
 	if r.Failure.IsStall() {
-		leftovers = l.leftovers()
+		leftovers, local = l.leftovers(func(h *holding) bool { return h.until == never })
 	}
 	n := min(len(leftovers), mostLeftovers)
-	return slices.Concat(losses[:min(len(losses), mostLosses)], leftovers[:n], l.changes(r.Failure.IsStall()), leftovers[n:])
+	losses, changes := losses[:min(len(losses), mostLosses)], l.changes(r.Failure.IsStall())
+	return slices.Concat(losses, leftovers[:n], changes, leftovers[n:], local)
 }
 
 func (l *ledger) act(node int, m fields.Moment, place stack.Frame, text string) Act {
@@ -60,7 +63,7 @@ func (l *ledger) act(node int, m fields.Moment, place stack.Frame, text string) 
 
 func momentOf(e *trace.Event) fields.Moment { return fields.Moment{At: e.At, Event: e.ID} }
 
-// leaders returns the last leader of each group, first those of the groups in focus.
+// leaders returns the last leader of each group unless it has crashed, first those of the groups in focus.
 func (l *ledger) leaders() (nodes []int) {
 	groups := slices.Clone(l.Focus)
 	for group := range l.Groups {
@@ -69,29 +72,30 @@ func (l *ledger) leaders() (nodes []int) {
 		}
 	}
 	for _, group := range groups {
-		nodes = append(nodes, l.leaderAt(group, never.Event))
+		if terms := l.termsOf(group); len(terms) > 0 && (terms[len(terms)-1].Crashed == nil || l.GrewUntil > 0) {
+			nodes = append(nodes, terms[len(terms)-1].Leader)
+		}
 	}
 	return nodes
 }
 
-// leftovers returns what the leaders still have in collections whose elements usually come and go, such as locks. The
-// replicated ones come first, and of each variable the oldest two.
-func (l *ledger) leftovers() (acts []Act) {
+// leftovers returns what the leaders still have in collections whose elements usually come and go, such as locks. Of each
+// variable, it returns the oldest values. local has those that aren't replicated.
+func (l *ledger) leftovers(isLeft func(*holding) bool) (acts, local []Act) {
 	isTransient := make(map[string]bool)
 	for _, s := range l.steps {
 		removed := slices.DeleteFunc(slices.Clone(s.lost), func(h *holding) bool { return h.isReplaced })
-		if isBulk := len(byVariable(l.shared(removed))) >= bulk; !isBulk {
-			for _, h := range removed {
+		for _, h := range removed {
+			goesAlong := func(other *holding) bool { return other.variable != h.variable && other.endPlace == h.endPlace }
+			if h.New != fields.Present && !slices.ContainsFunc(removed, goesAlong) { // as when a shard leaves
 				isTransient[h.variable] = true
 			}
 		}
 	}
-	var local []Act
 	for _, node := range l.leaders() {
-		state := slices.DeleteFunc(l.stateAt(node, never.Event), func(h *holding) bool {
-			return h.IsTrivial || !isTransient[h.variable]
+		state := slices.DeleteFunc(slices.Clone(l.byNode[node]), func(h *holding) bool {
+			return h.IsTrivial || !isTransient[h.variable] || !isLeft(h)
 		})
-		slices.Reverse(state)
 		for _, all := range byVariable(state) {
 			for i, h := range all[:min(2, len(all))] {
 				text := "still has " + h.String()
@@ -102,7 +106,7 @@ func (l *ledger) leftovers() (acts []Act) {
 				if i > 0 {
 					text += andSimilar(all[1:])
 				}
-				if a := l.act(node, h.since, h.Place, text); l.isReplicated[h.variable] {
+				if a := l.act(node, h.since, h.Place, text); l.isShared(h) {
 					acts = append(acts, a)
 				} else if i == 0 {
 					local = append(local, a)
@@ -110,7 +114,7 @@ func (l *ledger) leftovers() (acts []Act) {
 			}
 		}
 	}
-	return append(acts, local...)
+	return acts, local
 }
 
 // timesAdded counts how often a server has gained the value of a holding since it last started.
@@ -132,18 +136,23 @@ func (l *ledger) growth() (acts []Act) {
 	for _, node := range l.leaders() {
 		then, now := make(map[string]int), make(map[string]int)
 		last, example := make(map[string]*holding), make(map[string]*holding)
+		isKnown := make(map[string]bool) // by field
 		for _, h := range l.byNode[node] {
+			if h.since.At > l.GrewUntil || !l.isShared(h) {
+				continue
+			}
 			name, size := h.Collection(), 1
 			if h.IsLength {
 				name = h.Field
 				size, _ = strconv.Atoi(h.New) // the watcher has printed it
-			} else if !h.isFirst {
+			} else if !h.isFirst && !isKnown[h.Field] {
 				example[name] = h
 			}
+			isKnown[h.Field] = true
 			if h.since.At <= l.Since && l.Since < h.until.At {
 				then[name] += size
 			}
-			if h.until == never {
+			if l.GrewUntil < h.until.At {
 				now[name] += size
 			}
 			if !h.isFirst {
@@ -154,6 +163,7 @@ func (l *ledger) growth() (acts []Act) {
 			if h := last[name]; name != "" && h != nil && now[name] > then[name] {
 				text := fmt.Sprintf("%s has grown from %d to %d elements", name, then[name], now[name])
 				if e := example[name]; e != nil {
+					h = e
 					text += fmt.Sprintf(", such as %s: %s", strings.TrimPrefix(e.Field, name), e.New)
 				}
 				a := l.act(node, h.since, h.Place, text)
@@ -244,7 +254,7 @@ func (l *ledger) changes(isStall bool) []Act {
 			own := habit{e.variable, e.isLoss, e.place()}
 			a := l.act(s.node, s.Moment, own.place, e.String())
 			switch {
-			case own.place.Line != 0 && rarity*counts[own] < counts[habit{variable: e.variable, isLoss: e.isLoss}]:
+			case own.place.Func != "" && rarity*counts[own] < counts[habit{variable: e.variable, isLoss: e.isLoss}]:
 				a.times = -10
 			case s.At < l.Since:
 				a.times = 2
@@ -270,14 +280,16 @@ func (l *ledger) bulkChange(s step, edits []edit) (_ Act, isBulk bool) {
 				all = append(all, e.holding)
 			}
 		}
-		if len(byVariable(all)) >= bulk && first.place().Line != 0 {
-			verb, whole := "adds", commonPath(all)
+		if len(byVariable(all)) > 1 && first.place().Line != 0 {
+			whole, _, isInElement := strings.Cut(first.Field, "].")
+			whole += "]"
+			verb, size := "adds", countOf(all, func(h *holding) bool { return strings.HasPrefix(h.Field, whole) })
 			if first.isLoss {
 				verb = "removes"
 			}
-			text := fmt.Sprintf("%s, and %d more values", first, len(all)-1)
-			if whole != "" {
-				text = fmt.Sprintf("%s %s with %d values, such as %s", verb, whole, len(all),
+			text := fmt.Sprintf("%s, and %d more", first, len(all)-1)
+			if isInElement && size > 1 {
+				text = fmt.Sprintf("%s %d values of %s at once, such as %s", verb, size, whole,
 					strings.Replace(first.holding.String(), whole+".", "", 1))
 			}
 			a := l.act(s.node, s.Moment, first.place(), text)
@@ -286,17 +298,6 @@ func (l *ledger) bulkChange(s step, edits []edit) (_ Act, isBulk bool) {
 		}
 	}
 	return Act{}, false
-}
-
-// commonPath returns the element that contains all of some holdings, such as "shards[1]", or "".
-func commonPath(all []*holding) string {
-	for path := all[0].Field; strings.Contains(path, "]."); {
-		path = path[:strings.LastIndex(path, "].")+1]
-		if !slices.ContainsFunc(all, func(h *holding) bool { return !strings.HasPrefix(h.Field, path+".") }) {
-			return path
-		}
-	}
-	return ""
 }
 
 // mentions returns 2 if a holding's field has one of the scene's words as a key, 1 if only its value has one, or else 0.

@@ -21,20 +21,22 @@ type mark struct {
 // lastMark returns the index of the last assignment that can have changed a field of a snapshot, or -1. It also returns
 // as much of the change's place as is certain.
 func lastMark(marks []mark, s *snapshot, field string) (int, stack.Frame) {
-	if i, place := lastMatch(marks, func(m mark) bool { return m.leadsTo(s, field) }); i >= 0 {
+	isElement := s.Records && strings.HasSuffix(field, "]")
+	if i, place := lastMatch(marks, isElement, func(m mark) bool { return m.leadsTo(s, field) }); i >= 0 {
 		return i, place
 	}
 	// The left side may begin with a copy of a map or slice, or with another object, or name an embedded struct.
 	name := lastName(withoutIndexes(field))
-	return lastMatch(marks, func(m mark) bool {
+	return lastMatch(marks, isElement, func(m mark) bool {
 		return (m.root == nil || s.isReachedFrom(m.root)) && lastName(m.path) == name
 	})
 }
 
 // lastMatch returns the index and place of the last mark that matches. A mark does not record which element it has
 // assigned to, so an earlier line may have made the change. The place then has only the function, or nothing if the
-// lines are in different functions.
-func lastMatch(marks []mark, matches func(mark) bool) (last int, place stack.Frame) {
+// lines are in different functions. With isElement, this also holds for lines that assign to the whole collection, as
+// append does.
+func lastMatch(marks []mark, isElement bool, matches func(mark) bool) (last int, place stack.Frame) {
 	last = -1
 	for i, m := range slices.Backward(marks) {
 		switch {
@@ -47,7 +49,7 @@ func lastMatch(marks []mark, matches func(mark) bool) (last int, place stack.Fra
 		case m.place != place:
 			place = stack.Frame{Func: place.Func}
 		}
-		if !strings.Contains(m.path, "[]") {
+		if !strings.Contains(m.path, "[]") && !isElement {
 			break // it overwrites all earlier assignments
 		}
 	}

@@ -169,7 +169,7 @@ func (s *snapshot) walkMap(path string, v reflect.Value, depth int) {
 		inner := path + "[" + e.key + "]"
 		before := len(s.paths)
 		if s.walk(inner, e.value, depth+1); len(s.paths) == before {
-			s.add(inner, value{text: "present"}) // a set, or a map of channels
+			s.add(inner, value{text: Present}) // a set, or a map of channels
 		}
 	}
 }

@@ -91,12 +91,15 @@ func identifierText(v reflect.Value) string {
 	return fmt.Sprintf("node %d (ID %s)", machine.Int(), id)
 }
 
+// Present is the value of a pointer that isn't nil, and of an element that has no values to show.
+const Present = "present"
+
 // presence returns whether a pointer is nil, as a value.
 func presence(pointer reflect.Value) value {
 	if pointer.IsNil() {
 		return value{text: "nil", isZero: true}
 	}
-	return value{text: "present"}
+	return value{text: Present}
 }
 
 // hashOf returns a hash of the numbers, strings and bools in a value. It does not follow pointers.

@@ -128,6 +128,9 @@ func byImportance(f result.Facts) (order []int) {
 	first := min(firstSteps, len(steps))
 	kept := min(keptActs, len(acts))
 	if f.IsAboutGroups { // the details state the calls and faults too
+		if len(steps) > mostActs { // they won't all fit anyway
+			kept = min(2*keptActs, len(acts))
+		}
 		return slices.Concat(acts[:kept], steps, acts[kept:])
 	}
 	if f.IsOnlyRecord {
@@ -260,6 +263,8 @@ func (t table) sentence(r *result.Row, most int) []string {
 	text, place := shortNumbers(plain(r.Text)), ""
 	if r.Place.Line != 0 {
 		place = " (" + t.Code.link(r.Place) + ")"
+	} else if r.Place.Func != "" {
+		place = " (in " + nameOf(r.Place) + ")"
 	}
 	for width := length(text); ; width -= longestWord / 2 {
 		if rows := wrap(cut(text, width)+place, t.text, most+1); len(rows) <= most || width <= longestWord {
