@@ -31,6 +31,7 @@ type run struct {
 	mu     sync.Mutex // protects the fields below, and the run's timers
 	counts [256]count // by the lowest byte of a place
 	timers timerHeap
+	spare  []*Timer      // stopped timers for BorrowTimer
 	alarm  *time.Timer   // calls ring; it is the only timer of Go's, apart from tickers
 	rings  time.Duration // when alarm fires, or never
 }

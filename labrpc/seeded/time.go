@@ -40,6 +40,41 @@ func NewTimer(d time.Duration) *Timer {
 	return &Timer{C: t.C, native: t}
 }
 
+// BorrowTimer is like [NewTimer], but in a run it reuses a timer that has been given back. Nodes that poll would
+// otherwise allocate millions of them.
+func BorrowTimer(d time.Duration) *Timer {
+	if r := current.Load(); r != nil {
+		if t := r.takeSpare(); t != nil {
+			t.seeded.reset(d)
+			return t
+		}
+	}
+	return NewTimer(d)
+}
+
+// GiveBack stops a timer from [BorrowTimer]. The caller must not use it or its channel again.
+func (t *Timer) GiveBack() {
+	if t.seeded == nil {
+		t.Stop()
+		return
+	}
+	r := t.seeded.run
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	t.seeded.unset()
+	r.spare = append(r.spare, t)
+}
+
+// takeSpare returns a timer that has been given back, or nil.
+func (r *run) takeSpare() (t *Timer) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if last := len(r.spare) - 1; last >= 0 {
+		t, r.spare = r.spare[last], r.spare[:last]
+	}
+	return t
+}
+
 // AfterFunc replaces [time.AfterFunc].
 func AfterFunc(d time.Duration, f func()) *Timer { return afterFunc(d, f, startsFunc) }
 

@@ -83,6 +83,22 @@ func TestTimersBehaveLikeThoseOfGo(t *testing.T) {
 	}
 }
 
+// A timer that was given back leaves nothing behind, whether it had fired or not.
+func TestBorrowedTimersAreAsGoodAsNew(t *testing.T) {
+	inRun(t, 1, func() {
+		for _, held := range []time.Duration{0, 2 * time.Second} {
+			old := BorrowTimer(time.Second)
+			Sleep(held)
+			old.GiveBack()
+			start := time.Now()
+			reused, other := BorrowTimer(time.Minute), BorrowTimer(time.Hour)
+			require.Same(t, old, reused)
+			require.Equal(t, start.Add(time.Minute), <-reused.C)
+			require.Equal(t, start.Add(time.Hour), <-other.C)
+		}
+	})
+}
+
 // wakeOrder returns the order in which goroutines continue whose timers fire at the same instant.
 func wakeOrder(t *testing.T, seed uint64) (order string) {
 	inRun(t, seed, func() {
