@@ -124,10 +124,11 @@ func TestRowsAfterAStall(t *testing.T) {
 	}
 }
 
-// A test that tries many cases in one run is run less often, but keeps its first two runs.
+// A test that tries many cases in one run is run less often, but keeps its first two runs unless it has 20 cases.
 func TestRunsOfATest(t *testing.T) {
 	for _, tc := range []struct{ runs, cases, want int }{
 		{20, 0, 20}, {20, 1, 20}, {20, 5, 4}, {21, 5, 5}, {0, 5, 0}, {1, 5, 1}, {2, 5, 2}, {3, 5, 2},
+		{20, 19, 2}, {20, 20, 1}, {2, 20, 1}, {21, 20, 2}, {0, 20, 0},
 	} {
 		require.Equal(t, tc.want, Plan{Runs: tc.runs}.RunsOf(Test{Cases: tc.cases}), "%+v", tc)
 	}

@@ -21,11 +21,17 @@ type Plan struct {
 	Enough func(Outcome) bool
 }
 
-// RunsOf returns how often a test is run. [Test.Cases] reduces the planned number, but not below two, so that a
-// test has more than one seed.
+// manyCases is the smallest value of [Test.Cases] with which a single run may be enough.
+const manyCases = 20
+
+// RunsOf returns how often a test is run. [Test.Cases] reduces the planned number. Unless it is 20 or more, it leaves at
+// least two runs, so that a test has more than one seed.
 func (p Plan) RunsOf(test Test) int {
 	cases := max(1, test.Cases)
 	reduced := (p.Runs + cases - 1) / cases
+	if cases >= manyCases {
+		return reduced
+	}
 	return max(reduced, min(p.Runs, 2))
 }
 
