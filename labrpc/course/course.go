@@ -49,7 +49,7 @@ type Stubs struct {
 	AddedLater bool
 
 	// RaceTests lists the tests that "lab test" and the grader also run under the race detector, if the part is too slow
-	// for all of them. nil means all.
+	// for all of them. "lab test" also tries other seeds only with these tests. nil means all.
 	RaceTests []string
 }
 
@@ -112,8 +112,8 @@ var special = []Lab{{
 			Designed: true, API: "txnapi", AddedLater: true},
 		{Part: "5R", Names: []string{"GroupServer", "GroupClerk"}, Designed: true, API: "txnapi", AddedLater: true,
 			RaceTests: []string{
-				"TestClientCrashes5R", "TestLostServers5R", "TestStaleLeader5R", "TestCatchingUp5R", "TestCrossingMoves5R",
-				"TestMovePastStaleLeaders5R", "TestMovesUnderLoad5R", "TestFurtherEverythingMoves5R",
+				"TestClientCrashes5R", "TestLostServers5R", "TestCrossingMoves5R", "TestMovePastStaleLeaders5R",
+				"TestMissedMoves5R", "TestMovesUnderLoad5R", "TestFurtherEverythingMoves5R",
 			}},
 	},
 }}

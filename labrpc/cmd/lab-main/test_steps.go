@@ -95,6 +95,11 @@ func (t *testCommand) runOnce(ctx context.Context, tests []string) (round, error
 	})
 }
 
+// runsOnlyOnce reports whether a test is too slow to be repeated under the race detector and with other seeds.
+func (t *testCommand) runsOnlyOnce(test string) bool {
+	return !course.Find(t.lab.Name).SeeksRaces(test)
+}
+
 // findRaces runs the tests, which have passed, again with the race detector, and prints only those that fail. As in
 // grading, only data races count, because no seed repeats these runs.
 func (t *testCommand) findRaces(ctx context.Context) error {
@@ -113,8 +118,7 @@ func (t *testCommand) findRaces(ctx context.Context) error {
 		return err
 	}
 	tests := slices.Concat(t.first, t.further)
-	isSpared := func(test string) bool { return !course.Find(t.lab.Name).SeeksRaces(test) }
-	if some := slices.DeleteFunc(slices.Clone(tests), isSpared); len(some) > 0 { // otherwise they were chosen by name
+	if some := slices.DeleteFunc(slices.Clone(tests), t.runsOnlyOnce); len(some) > 0 { // otherwise they were chosen by name
 		tests = some
 	}
 	bar := t.term.Bar(len(tests))
