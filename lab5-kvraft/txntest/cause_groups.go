@@ -237,6 +237,26 @@ func (a account) showDeposed() {
 	}
 }
 
+// showHastyReply shows the first reply that a new leader gave at once, just after its election. Its log may then have
+// commands that it hasn't executed. It does nothing if the scene has a reply already.
+func (a account) showHastyReply() {
+	for _, t := range slices.Backward(a.Scene.Terms) {
+		isSuccessor := a.c.elections.termsOf(labrpc.NodeID(t.Group))[0].Began.ID < t.Began.ID
+		if a.Scene.Reply != nil || t.Began.At < a.Scene.Since || !isSuccessor || !slices.Contains(a.Scene.Focus, t.Group) {
+			continue
+		}
+		for _, x := range a.c.traffic.since(t.Began.At - timing.Heartbeat) {
+			isEarly := x.request.To == t.Leader && t.Began.At <= x.arrived && x.arrived < t.Began.At+2*timing.Heartbeat
+			if isEarly && x.reply != nil && x.reply.At == x.arrived && !x.hasEmptyReply() {
+				a.Show(x.reply, "At %s, just after its election, %s at once replied %s to %s's %v.", x.reply.Time(),
+					a.c.names[t.Leader], x.reply.Brief(longestReply), a.c.nameOf(labrpc.NodeID(x.request.From)), x)
+				a.Scene.Reply = x.reply
+				break
+			}
+		}
+	}
+}
+
 // showLateCopies counts the old requests that have reached the groups in focus. Its example is the largest one for the
 // first of these groups, because that one can overwrite the most.
 func (a account) showLateCopies() {
@@ -268,6 +288,7 @@ func (a account) explainResults(keys []string) {
 	a.showMoves(shards...)
 	a.showFaults()
 	a.showDeposed()
+	a.showHastyReply()
 	a.showElections()
 	a.showLateCopies()
 }

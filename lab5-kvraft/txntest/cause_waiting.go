@@ -63,6 +63,7 @@ func (w wait) explain(since time.Duration) {
 	w.showStrangers()
 	w.showFaults()
 	w.showDeposed()
+	w.showHastyReply()
 	w.showRepeated()
 	w.showLateCopies()
 	w.c.showConflicts(w.RuleError, w.call)

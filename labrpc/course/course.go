@@ -100,7 +100,7 @@ var special = []Lab{{
 }, {
 	Dir:      "lab5-kvraft",
 	On:       []string{"lab4-raft"},
-	Searched: []string{"5A", "5B", "5C", "5D", "5E", "5T"}, // nearly all steps of 5R's schedules would be Raft's
+	Searched: []string{"5A", "5B", "5C", "5D", "5E", "5T"}, // 5R has only short runs
 	Live:     []string{"5T", "5R"},
 	Stubs: []Stubs{
 		{Part: "5A", Names: []string{"KV.Do"}},

@@ -48,10 +48,11 @@ func (l *ledger) takeover(old, next trace.Term) (acts []Act) {
 	lacked := slices.DeleteFunc(l.shared(before), func(h *holding) bool {
 		other := sameField(after, h)
 		isBehind := other != nil && other.until.At < settled && !other.isFirst
-		return isBehind || contains(recent, h) || hides(after, h)
+		return isBehind || contains(recent, h) || hides(after, h) || h.isFilledIn(recent)
 	})
 	kept := slices.DeleteFunc(l.shared(after), func(h *holding) bool {
-		return h.until.At < settled || contains(before, h) || sameField(before, h) != nil || hides(before, h)
+		wasThere := contains(before, h) || sameField(before, h) != nil || hides(before, h) || h.isFilledIn(before)
+		return wasThere || h.until.At < settled
 	})
 	add := func(h *holding, format string, args ...any) {
 		text := fmt.Sprintf("takes over group %d ", next.Group) + fmt.Sprintf(format, args...)
@@ -91,23 +92,40 @@ func (l *ledger) arrival(m trace.Move) (acts []Act) {
 			if l.groupOf(earlier.node) == m.To || len(earlier.lost) <= most {
 				continue
 			}
-			if n := countOf(l.shared(earlier.lost), func(h *holding) bool { return contains(s.gained, h) }); n > most {
+			if n := l.valuesMoved(earlier, s); n > most {
 				from, to, most = earlier, s, n
 			}
 		}
 	}
 	lacked := slices.DeleteFunc(l.shared(from.lost), func(h *holding) bool {
-		return h.isReplaced || contains(to.gained, h) || sameField(to.gained, h) != nil || hides(to.gained, h)
+		return h.isReplaced || contains(to.gained, h) || sameField(to.gained, h) != nil || hides(to.gained, h) ||
+			h.isFilledIn(to.gained)
 	})
 	slices.SortStableFunc(lacked, newestFirst)
 	for _, all := range byVariable(l.mentionedFirst(lacked)) {
-		text := fmt.Sprintf("gets values that %s gave up during %s, but not %s%s",
+		text := fmt.Sprintf("gets what %s gave up during %s, but not %s%s",
 			l.names[from.node], m.Name, all[0], andSimilar(all))
 		a := l.act(to.node, to.Moment, all[0].endPlace, text)
 		a.variable = all[0].variable
 		acts = append(acts, a)
 	}
 	return acts[:min(len(acts), mostDifferences)]
+}
+
+// valuesMoved counts the values that one step has lost and another has gained. If there are none, it also counts an
+// element that has left the first server completely and has appeared on the other.
+func (l *ledger) valuesMoved(from, to step) int {
+	lost := l.shared(from.lost)
+	hasMoved := func(h *holding) bool {
+		isInside := func(other *holding) bool { return other.element() == h.element() || other.Field == h.element() }
+		return h.element() != "" && slices.ContainsFunc(to.gained, isInside) &&
+			!slices.ContainsFunc(l.stateAt(from.node, from.Event+1), isInside)
+	}
+	n := countOf(lost, func(h *holding) bool { return contains(to.gained, h) })
+	if n == 0 && slices.ContainsFunc(lost, hasMoved) {
+		return 1
+	}
+	return n
 }
 
 func contains(state []*holding, h *holding) bool {

@@ -54,6 +54,20 @@ func (h *holding) String() string {
 	return h.Name() + " = " + h.New
 }
 
+// isFilledIn reports whether the holding only stands for an empty element, in which a state has values.
+func (h *holding) isFilledIn(state []*holding) bool {
+	isInside := func(other *holding) bool { return strings.HasPrefix(other.Field, h.Field+".") }
+	return h.New == fields.Present && slices.ContainsFunc(state, isInside)
+}
+
+// element returns the outermost element that contains the holding, such as "shards[1]", or "".
+func (h *holding) element() string {
+	if outer, _, isInside := strings.Cut(h.Field, "]."); isInside {
+		return outer + "]"
+	}
+	return ""
+}
+
 // A step holds the values that a server has gained and lost between two looks.
 type step struct {
 	fields.Moment
@@ -86,6 +100,9 @@ func (r *Run) ledger() *ledger {
 		s := stepOf(g, open[g.Node])
 		l.byNode[g.Node] = append(l.byNode[g.Node], s.gained...)
 		if !g.First && !g.Restart && l.mayLead(g.Node, g.Event) {
+			lost := slices.Clone(s.lost)
+			s.lost = slices.DeleteFunc(s.lost, func(h *holding) bool { return h.isFilledIn(s.gained) })
+			s.gained = slices.DeleteFunc(s.gained, func(h *holding) bool { return h.isFilledIn(lost) })
 			l.steps = append(l.steps, s)
 		}
 	}

@@ -281,14 +281,13 @@ func (l *ledger) bulkChange(s step, edits []edit) (_ Act, isBulk bool) {
 			}
 		}
 		if len(byVariable(all)) > 1 && first.place().Line != 0 {
-			whole, _, isInElement := strings.Cut(first.Field, "].")
-			whole += "]"
+			whole := first.element()
 			verb, size := "adds", countOf(all, func(h *holding) bool { return strings.HasPrefix(h.Field, whole) })
 			if first.isLoss {
 				verb = "removes"
 			}
 			text := fmt.Sprintf("%s, and %d more", first, len(all)-1)
-			if isInElement && size > 1 {
+			if whole != "" && size > 1 {
 				text = fmt.Sprintf("%s %d values of %s at once, such as %s", verb, size, whole,
 					strings.Replace(first.holding.String(), whole+".", "", 1))
 			}
