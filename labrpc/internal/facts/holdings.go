@@ -47,8 +47,14 @@ func (h *holding) identity() identity { return identity{fieldOf(h.Change), h.New
 // spans reports whether the server had the value just before an event.
 func (h *holding) spans(event int64) bool { return h.since.Event < event && event <= h.until.Event }
 
+// longValue is the length of a value that may be cut on the screen, so that its variable's name must come first.
+const longValue = 60
+
 func (h *holding) String() string {
-	if h.InSlice {
+	switch {
+	case h.InSlice && len(h.New) > longValue:
+		return h.Collection() + "[…] = " + h.New
+	case h.InSlice:
 		return h.New + " in " + h.Collection()
 	}
 	return h.Name() + " = " + h.New
