@@ -20,6 +20,9 @@ type examiner struct {
 	results   *why.Results
 	questions int // the number of questions
 
+	// waitForMaker returns the error that has ended the search for questions, or nil. It may itself be nil.
+	waitForMaker func() error
+
 	asked, right int
 }
 
@@ -100,7 +103,14 @@ func (t *examiner) next(ctx context.Context, questions <-chan quiz.Question) (q 
 
 // noMore explains why there is no further question after this number of them.
 func (t *examiner) noMore(count int) string {
-	if count > 0 {
+	hasFailed := t.waitForMaker != nil && t.waitForMaker() != nil
+	switch {
+	case hasFailed && count == 0:
+		return "Couldn't create any questions, because of the error below."
+	case hasFailed:
+		return fmt.Sprintf("This quiz has only %d of %d questions, because lab quiz stopped with an error.",
+			count, t.questions)
+	case count > 0:
 		return fmt.Sprintf("This quiz has only %d of %d questions, because further questions about your code would "+
 			"repeat the same answers. Run the quiz again for a different set.", count, t.questions)
 	}

@@ -169,3 +169,16 @@ func TestPageWithoutQuestions(t *testing.T) {
 	require.Contains(t, out.String(), "FILE:LINE")
 	require.NoFileExists(t, path)
 }
+
+func TestErrorIsNotBlamedOnTooFewQuestions(t *testing.T) {
+	var out bytes.Buffer
+	term := &examiner{session: sessionIn("", &out), questions: 3, waitForMaker: func() error { return io.ErrShortWrite }}
+	questions := make(chan quiz.Question)
+	close(questions)
+	require.NoError(t, term.writePage(t.Context(), filepath.Join(t.TempDir(), "quiz.html"), questions))
+	term.term.In = strings.NewReader("")
+	term.play(t.Context(), questions)
+	require.Equal(t, 2, strings.Count(out.String(), "because of the error below"))
+	require.NotContains(t, out.String(), "too few")
+	require.Contains(t, term.noMore(1), "only 1 of 3 questions, because lab quiz stopped with an error")
+}
