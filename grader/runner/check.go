@@ -12,6 +12,7 @@ import (
 	"distlabs/grader/internal/fault"
 	"distlabs/grader/marks"
 	"distlabs/grader/sandbox"
+	"distlabs/labrpc/result"
 	"distlabs/labrpc/stack"
 )
 
@@ -34,7 +35,10 @@ func (c *Course) Check(run marks.Run, lab *marks.Lab, p *Ending) marks.Outcome {
 		return c.checkAdvice(run, lab, p)
 	}
 	o := marks.Outcome{Test: run.Test.Name, RunConfig: run.RunConfig, Real: p.Real, Counts: make(map[string]int64)}
-	broken := c.checkKilled(&o, lab, p)
+	broken := ""
+	if !slices.ContainsFunc(p.Records, isLoop) { // else the loop explains why the process has reached a limit
+		broken = c.checkKilled(&o, lab, p)
+	}
 	if p.Forged != "" {
 		o.Fail(marks.Failure{
 			Cause: marks.CauseTamper,
@@ -85,6 +89,8 @@ func (c *Course) Check(run marks.Run, lab *marks.Lab, p *Ending) marks.Outcome {
 	}
 	return o
 }
+
+func isLoop(r *result.Result) bool { return r.Failure != nil && r.Failure.Rule == result.EndlessLoop }
 
 // checkKilled adds the failure of a process that the grader killed. It returns why the
 // submission is not to blame, or "".

@@ -7,6 +7,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"distlabs/grader/marks"
+	"distlabs/grader/sandbox"
+	"distlabs/labrpc/result"
 )
 
 func TestWaitingForTheGarbageCollectorIsNoDeadlock(t *testing.T) {
@@ -32,4 +34,15 @@ func TestWaitingToPrintIsNoDeadlock(t *testing.T) {
 	require.NotEmpty(t, p.starved(marks.RunConfig{Processors: 1}, time.Minute))
 	p.Used = time.Minute
 	require.Empty(t, p.starved(marks.RunConfig{Processors: 1}, time.Minute))
+}
+
+// A storm of retries has a long trace, so its process may be killed after it has reported the loop.
+func TestLoopKeepsItsVerdictAtALimit(t *testing.T) {
+	course := toyCourse(t)
+	loop := marks.Failure{Cause: result.Budget, Rule: result.EndlessLoop}
+	for _, p := range []sandbox.Process{{Killed: sandbox.Timeout, Used: time.Hour}, {Killed: sandbox.Memory}} {
+		o := course.Check(testX, &course.Labs[0], reporting(p, []*result.Result{{Failure: &loop}}))
+		require.Equal(t, marks.Fail, o.Verdict)
+		require.Equal(t, []marks.Failure{loop}, o.Failures)
+	}
 }
