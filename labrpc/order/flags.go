@@ -17,6 +17,7 @@ import (
 // that don't know our flags.
 const (
 	callerVariable      = "DISTLABS_BY_LAB"
+	enumsVariable       = "DISTLABS_ENUMERATIONS"
 	floodsVariable      = "DISTLABS_FLOODS"
 	longVariable        = "DISTLABS_KEEP_LONG"
 	onlyDiagramVariable = "DISTLABS_ONLY_DIAGRAM"
@@ -65,6 +66,8 @@ func (o Order) Env() (env []string) {
 	add(o.Floods, floodsVariable, 1)
 	add(o.Long, longVariable, 1)
 	add(o.OnlyDiagram, onlyDiagramVariable, 1)
+	enums, _ := json.Marshal(o.Enumerations) // it contains only strings
+	add(len(o.Enumerations) > 0, enumsVariable, string(enums))
 	return env
 }
 
@@ -141,6 +144,7 @@ func (o *Order) readSurroundings(flags *flag.FlagSet) {
 	o.Floods = os.Getenv(floodsVariable) != ""
 	o.Long = os.Getenv(longVariable) != ""
 	o.OnlyDiagram = os.Getenv(onlyDiagramVariable) != ""
+	_ = json.Unmarshal([]byte(os.Getenv(enumsVariable)), &o.Enumerations) // without them, a history shows numbers
 }
 
 // seeds returns the seeds in the form of the flag -sim.seed.

@@ -38,6 +38,7 @@ func TestAnOrderArrivesUnchanged(t *testing.T) {
 		{By: Lab, Pauses: true, All: true, Floods: true, Logs: true, Long: true, Shrink: ShortBudget},
 		{Files: "out", OnlyDiagram: true, Trace: "live", Journal: "journal"},
 		{Watch: true, Show: true, Stretch: &Stretch{Test: "TestA/b c", Run: 2}},
+		{Enumerations: map[string]map[string]string{"role": {"0": "Follower", "2": "Leader"}}},
 	} {
 		require.Equal(t, o, received(t, o))
 	}

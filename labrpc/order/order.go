@@ -55,6 +55,10 @@ type Recording struct {
 
 	Shrink int  // the budget for finding a short run after a violation, in events; see [ShortBudget]
 	Long   bool // don't shorten a generated run that fails
+
+	// Enumerations holds the names of the student's constants, by field and value, so that a history can show a role as
+	// "Leader". The grader sets it, because its processes can't read the student's files.
+	Enumerations map[string]map[string]string
 }
 
 // Watches reports whether the process repeats a test only to explain its failure, and so records the variables.

@@ -104,7 +104,7 @@ func (r *run) record() *facts.Run {
 	if w == nil {
 		return record
 	}
-	record.IsWatched = true
+	record.IsWatched, record.Enumerations = true, r.order.Enumerations
 	record.Nodes, record.Changes = w.Nodes(), w.Groups()
 	record.Requests, record.Replies = w.Requests(), w.Replies()
 	if waiting := r.watch.atStall.Load(); waiting != nil {

@@ -9,6 +9,7 @@ import (
 	"distlabs/grader/internal/disk"
 	"distlabs/grader/marks"
 	"distlabs/grader/runner/store"
+	"distlabs/labrpc/result"
 )
 
 // The files that a failed run leaves for the report, such as its trace, are stored as blobs. A stored outcome
@@ -16,6 +17,7 @@ import (
 
 // keepArtifacts stores the files of a run, and replaces their paths in the outcome by their stored names. If
 // its first failure violates a rule of the lab, it adds a short run (short.go) and the nodes' states (picture.go).
+// An endless loop has no short run, but gets the last changes of the student's variables.
 // It drops the files of this failure if a run with a lower number failed in the same way, because the report shows
 // only the first. made holds the test's other runs, which need not have been executed in the order of their numbers.
 func (w *chunkWork) keepArtifacts(ctx context.Context, run marks.Run, o *marks.Outcome,
@@ -29,7 +31,7 @@ func (w *chunkWork) keepArtifacts(ctx context.Context, run marks.Run, o *marks.O
 	keep := func(path string) (string, error) { return keepArtifact(ctx, w.Store, path) }
 	for i := range o.Failures {
 		f := &o.Failures[i]
-		if i == 0 && !shown && f.Cause == marks.CauseViolation {
+		if i == 0 && !shown && (f.Cause == marks.CauseViolation || f.Rule == result.EndlessLoop) {
 			if err := w.shorten(ctx, run, f); err != nil {
 				return err
 			}

@@ -12,6 +12,7 @@ import (
 	"distlabs/grader/marks"
 	"distlabs/grader/runner"
 	"distlabs/grader/runner/store"
+	"distlabs/labrpc/source"
 	"distlabs/labrpc/tool/goversion"
 )
 
@@ -102,6 +103,7 @@ func (g *Grading) addBinaries(ctx context.Context, p *prepared, lab *marks.Lab, 
 		p.finished = now
 		return nil
 	}
+	t.Enumerations = source.New(lab.FilesOf(lab, p.sub.Files)).Enumerations() // the lint has shown that this ends
 	if g.Store.Shared() {
 		if found, err := g.findBinaries(context.WithoutCancel(ctx), t); err != nil || found {
 			return storeFails(err)

@@ -53,14 +53,15 @@ func (w *chunkWork) shorten(ctx context.Context, run marks.Run, f *marks.Failure
 		w.searches.Delete(rule)
 		w.searches.Delete(stall)
 	}
-	if _, searched := w.searches.Load(stall); searched && f.Liveness {
+	hasOneSearch := f.Liveness || f.Rule == result.EndlessLoop
+	if _, searched := w.searches.Load(stall); searched && hasOneSearch {
 		return nil
 	}
 	before, _ := w.searches.LoadOrStore(rule, 0)
 	if before == mostSearches || !w.searches.CompareAndSwap(rule, before, mostSearches) {
 		return nil // or another search is in progress
 	}
-	if f.Liveness {
+	if hasOneSearch {
 		w.searches.Store(stall, mostSearches)
 	}
 	leave, err := w.Slots.Enter(ctx)
@@ -76,7 +77,7 @@ func (w *chunkWork) shorten(ctx context.Context, run marks.Run, f *marks.Failure
 	if err := w.search(ctx, bin, run, f); err != nil {
 		return err
 	}
-	if f.Short == nil {
+	if f.Short == nil && f.Rule != result.EndlessLoop {
 		w.searches.Store(rule, before.(int)+1)
 	} else {
 		w.searches.Store(foundIn, run.Number)
@@ -89,6 +90,7 @@ func (w *chunkWork) shorten(ctx context.Context, run marks.Run, f *marks.Failure
 func (w *chunkWork) search(ctx context.Context, bin *runner.Binary, run marks.Run, f *marks.Failure) error {
 	limited := withSearchTime(bin)
 	limited.Order.Shrink = order.ShortBudget
+	limited.Order.Enumerations = w.task.Enumerations
 	dir := fmt.Sprintf("%s-short-%s", bin.Path, run.Test.Name)
 	for range repetitions {
 		p, err := w.course.Execute(ctx, limited, []marks.Run{run}, dir, nil)

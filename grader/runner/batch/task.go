@@ -30,6 +30,8 @@ type Task struct {
 	First string      `json:"first,omitempty"` // the key of its first run
 
 	Unwritten []string `json:"unwritten,omitempty"` // the parts that the student has not begun
+
+	Enumerations map[string]map[string]string `json:"enumerations,omitempty"` // see order.Recording
 }
 
 // The runs are divided into chunks, which take about ten seconds each. A first chunk holds the first run of up to

@@ -64,6 +64,7 @@ func (r *Run) Acts() []Act {
 	all = all[:min(len(all), mostActs)]
 	for i := range all {
 		all[i].Rank = i
+		all[i].Row = screen.WithNames(all[i].Row, r.Enumerations)
 	}
 	slices.SortStableFunc(all, func(a, b Act) int { return cmp.Or(earlierFirst(a, b), cmp.Compare(a.order, b.order)) })
 	return all

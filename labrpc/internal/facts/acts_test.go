@@ -40,6 +40,13 @@ func TestWhichActsAFailureShows(t *testing.T) {
 		run:  Run{Changes: []fields.Group{sets(0, 1, "term", "1"), sets(0, 2, "vote", "5"), sets(0, 3, "term", "2")}},
 		want: []string{"a: vote 0 → 5", "a: term 0 → 2"},
 	}, {
+		name: "the names of constants that the grader has passed on",
+		run: Run{
+			Changes:      []fields.Group{sets(0, 1, "term", "1"), sets(0, 2, "role", "1")},
+			Enumerations: map[string]map[string]string{"role": {"0": "Follower", "1": "Candidate"}},
+		},
+		want: []string{"a: term 0 → 1", "a: role Follower → Candidate"},
+	}, {
 		name: "a value that was cleared just before it was set again",
 		run:  Run{Changes: []fields.Group{moves(1, "-1", "1"), moves(2, "1", "-1"), moves(3, "-1", "2")}},
 		want: []string{"a: n 1 → -1", "a: n -1 → 2"},

@@ -44,6 +44,8 @@ type Run struct {
 	Requests  []fields.Request
 	Replies   []fields.Reply
 	AtStall   []goroutines.Goroutine // if the test has called the student's code, Node is that of the receiver
+
+	Enumerations map[string]map[string]string // see [screen.WithNames]; may be nil
 }
 
 // A Schedule is the part of an [explore.Scheduler] that describes a finished run.
