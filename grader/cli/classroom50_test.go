@@ -26,6 +26,7 @@ import (
 type classroom50Run struct {
 	bundle, checkout string
 	env              []string
+	course           string // where the bundle's course has been moved to, or ""
 }
 
 // newClassroom50Run writes the bundle of grader classroom50 with these flags. To save time, it does not tidy go.mod.
@@ -70,7 +71,7 @@ type classroom50Result struct {
 // that the runner requires.
 func (r *classroom50Run) grade(t *testing.T) (result classroom50Result) {
 	t.Helper()
-	out, err := r.command().CombinedOutput()
+	out, err := r.command(t).CombinedOutput()
 	require.NoError(t, err, "%s", out)
 	text := []byte(runnertest.ReadText(t, filepath.Join(r.checkout, "result.json")))
 	var fields map[string]any
@@ -104,8 +105,18 @@ func (r *classroom50Run) grade(t *testing.T) (result classroom50Result) {
 	return result
 }
 
-func (r *classroom50Run) command() *exec.Cmd {
+// reuseBuilds replaces the bundle's course by a link to the place at which [inPlace] shows it.
+func (r *classroom50Run) reuseBuilds(t *testing.T) {
+	r.course = filepath.Join(t.TempDir(), "course")
+	require.NoError(t, os.Rename(filepath.Join(r.bundle, "course"), r.course))
+}
+
+func (r *classroom50Run) command(t *testing.T) *exec.Cmd {
 	cmd := exec.Command("python3", filepath.Join(r.bundle, "autograder.py"))
+	if r.course != "" {
+		const script = `ln -sfn "$PWD" "$1/course"; cd "$2"; exec python3 "$1/autograder.py"`
+		cmd = inPlace(t, r.course, script, r.bundle, r.checkout)
+	}
 	cmd.Dir = r.checkout
 	cmd.Env = r.env
 	return cmd
@@ -117,6 +128,7 @@ func TestCostlyClassroom50(t *testing.T) {
 	runnertest.Costly(t)
 	course := realCourse(t)
 	r := newClassroom50Run(t, course, "-lab", "lab1-clocks", "-parts", "1C")
+	r.reuseBuilds(t)
 	lab, err := marks.FindLab(course.Labs, "lab1-clocks")
 	require.NoError(t, err)
 	reference, err := course.Reference(lab)
@@ -171,7 +183,7 @@ exit "${GO_STATUS:-0}"
 	}
 	require.NoError(t, os.Remove(filepath.Join(r.checkout, "result.json")))
 	r.env = append(base, "GO_STATUS=1")
-	require.Error(t, r.command().Run())
+	require.Error(t, r.command(t).Run())
 	require.NoFileExists(t, filepath.Join(r.checkout, "result.json"))
 }
 

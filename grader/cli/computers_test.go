@@ -20,26 +20,39 @@ func TestCostlyComputers(t *testing.T) {
 	root := runnertest.Root(t)
 	bin := filepath.Join(root, "out", "_computers") // a sandbox hides the folder for temporary files
 	t.Cleanup(func() { os.RemoveAll(bin) })
-	output(t, root, "go", "build", "-buildvcs=false", "-o", filepath.Join(bin, "grader"), "./grader")
-	output(t, root, "go", "build", "-buildvcs=false", "-o", filepath.Join(bin, "lab"), "./labrpc/cmd/lab-main")
-	names := []string{"GOROOT", "GOCACHE", "GOMODCACHE"}
-	values := strings.Split(output(t, root, "go", append([]string{"env"}, names...)...), "\n")
+	buildProgram(t, "./grader", filepath.Join(bin, "grader"))
+	buildProgram(t, "./labrpc/cmd/lab-main", filepath.Join(bin, "lab"))
+	goRoot := strings.TrimSpace(output(t, root, "go", "env", "GOROOT"))
 	testscript.Run(t, testscript.Params{
 		Dir: "testdata/computers",
 		Setup: func(e *testscript.Env) error {
-			for i, name := range names {
-				e.Setenv(name, values[i])
-			}
-			e.Setenv("PATH", filepath.Join(e.Getenv("GOROOT"), "bin")+string(os.PathListSeparator)+e.Getenv("PATH"))
+			e.Setenv("GOROOT", goRoot)
+			e.Setenv("PATH", filepath.Join(goRoot, "bin")+string(os.PathListSeparator)+e.Getenv("PATH"))
 			e.Setenv("HOME", e.WorkDir)
 			e.Setenv("GOTELEMETRY", "off")
 			e.Setenv("GOPROXY", "off")
 			e.Setenv("BIN", bin)
 			e.Setenv("COURSE", root)
 			e.Setenv("DISTLABS_COURSE", root)
-			return nil
+			return runnertest.ShareGoCaches(e)
 		},
 	})
+}
+
+// buildProgram compiles a command of the real course. It leaves out debug information, which takes long to link.
+func buildProgram(t *testing.T, pkg, to string) {
+	t.Helper()
+	build := exec.Command("go", "build", "-buildvcs=false", "-ldflags=-s -w", "-o", to, pkg)
+	build.Dir = runnertest.Root(t)
+	out, err := build.CombinedOutput()
+	require.NoError(t, err, "%s", out)
+}
+
+// inPlace returns a command that runs a shell script in a copy of the course. If the copy can be mounted at the
+// checkout's path, Go reuses the checkout's builds. The script finds the copy at $PWD in either case.
+func inPlace(t *testing.T, copyOfCourse, script string, args ...string) *exec.Cmd {
+	program := filepath.Join(runnertest.Root(t), ".ci", "in-place")
+	return exec.Command("sh", append([]string{program, copyOfCourse, "sh", "-ec", script, "sh"}, args...)...)
 }
 
 // output runs a program in a folder, and returns its standard output.
