@@ -27,12 +27,14 @@ import (
 
 // covered returns the steps of a run in whose pictures a message covers a node or another message.
 const covered = `(async () => {
-	const bar = document.querySelector("#bar input[type=range]"), bad = [];
+	const bar = document.querySelector("#bar input[type=range]"), svg = document.querySelector(".stage .drawing > svg"), bad = [];
 	const box = (e) => e.getBoundingClientRect();
 	for (let k = 0; k <= Number(bar.max); k += Math.ceil(Number(bar.max) / 150)) {
+		// A timer would let the browser paint each picture, which takes much longer than the layout.
+		const drawn = new Promise((done) => new MutationObserver((_, self) => done(self.disconnect())).observe(svg, {childList: true}));
 		bar.value = k;
 		bar.dispatchEvent(new Event("input"));
-		await new Promise((done) => setTimeout(done));
+		await drawn;
 		const messages = [...document.querySelectorAll(".stage :is(.message, .clock) rect")].map(box);
 		const nodes = [...document.querySelectorAll(".stage .place .body")].map(box);
 		const meet = (a, b) =>
