@@ -5,6 +5,7 @@ import (
 	"bytes"
 	"encoding/json"
 	"io"
+	"maps"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -48,20 +49,23 @@ func TestCostlyAutograderGradesASubmission(t *testing.T) {
 	hand, err := course.Reference(lab)
 	require.NoError(t, err)
 	delete(hand, "averaging.go")
+	// Part 1R takes long under the race detector, and make check runs it there.
+	maps.DeleteFunc(hand, func(name string, _ []byte) bool { return strings.HasPrefix(name, "replica") })
 	require.NoError(t, disk.ReplaceAll(filepath.Join(root, "submission", "lab1-clocks"), hand))
 
 	// Only one of the scripts is run; of the other one, bash checks the syntax.
 	require.NoError(t, exec.Command("bash", "-n", filepath.Join(root, "source", "setup.sh")).Run())
-	build := exec.Command("go", "build", "-o", filepath.Join(root, "source", "grader"), "./grader")
-	build.Dir = course.Root
-	out, err := build.CombinedOutput()
-	require.NoError(t, err, string(out))
+	grader, unpacked := filepath.Join(root, "source", "grader"), filepath.Join(root, "source", "course")
+	buildProgram(t, "./grader", grader)
+
+	// The grader finds the unpacked course by itself. For the grading, we name the place at which it is mounted.
+	output(t, unpacked, grader, "grade", "-dry-run", "-lab", lab.Dir, "-o", t.TempDir(), filepath.Join(root, "submission"))
 	env, err := exec.Command("go", "env", "GOMODCACHE", "GOCACHE").Output()
 	require.NoError(t, err)
 	caches := strings.Fields(string(env))
-	run := exec.Command(filepath.Join(root, "source", "run_autograder"))
+	run := inPlace(t, unpacked, `DISTLABS_COURSE=$PWD exec "$AUTOGRADER/source/run_autograder"`)
 	run.Env = append(os.Environ(), "AUTOGRADER="+root, "GOMODCACHE="+caches[0], "GOCACHE="+caches[1])
-	out, err = run.CombinedOutput()
+	out, err := run.CombinedOutput()
 	require.NoError(t, err, string(out))
 
 	text, err := os.ReadFile(filepath.Join(root, "results", "results.json"))
@@ -70,7 +74,7 @@ func TestCostlyAutograderGradesASubmission(t *testing.T) {
 	require.NoError(t, json.Unmarshal(text, &result))
 	worth := 0
 	for _, test := range result.Tests {
-		passed := !strings.HasSuffix(test.Name, "1B")
+		passed := !strings.HasSuffix(test.Name, "1B") && !strings.HasSuffix(test.Name, "1R")
 		require.Equal(t, passed, test.Status == "passed", "%s: %s", test.Name, test.Output)
 		if passed {
 			worth += test.MaxScore
