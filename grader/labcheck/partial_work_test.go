@@ -37,12 +37,8 @@ func TestCostlyPartialWork(t *testing.T) {
 			check.Lab = lab.Plain()
 			check.Plan = marks.Plan{Runs: 1, Salt: "test"}
 			check.slots = runner.NewSlots(check.Jobs)
-			reader := newStageReader(t, course, lab)
-			work := readPartialWork(t, reader)
-			suite, shared, err := check.buildShared(t.Context(), "steps", reader.reference, work.programs)
-			require.NoError(t, err)
-			require.Len(t, shared, len(work.programs), "the recipes must compile, and may only edit function bodies")
-			writeOnlyDiagrams(t, suite)
+			programs := unfinishedPrograms(t, course, lab)
+			suite, work := programs.suite, programs.work
 
 			for _, part := range check.Lab.Parts {
 				if work.steps[part.Name] == nil && work.imperfect[part.Name] == nil {

@@ -26,8 +26,23 @@ type partial struct {
 	tests []marks.Test
 }
 
+func (p partial) name() string { return "parts-" + strings.Join(p.parts, "-") }
+
+// runPartial builds a program and runs its tests.
+func (k *Check) runPartial(ctx context.Context, p partial, plan marks.Plan) (marks.Results, error) {
+	files, err := withParts(k.Course, k.Lab, p.parts)
+	if err != nil {
+		return nil, err
+	}
+	return k.runSuite(ctx, p.name(), files, k.Lab.Hidden(), p.tests, plan, groupSize)
+}
+
 // parts runs the tests of each part on a program with only the parts that it builds on.
-func (k *Check) parts(ctx context.Context) error {
+func (k *Check) parts(ctx context.Context) error { return k.partsWith(ctx, (*Check).runPartial) }
+
+// partsWith is parts with another function in place of runPartial.
+func (k *Check) partsWith(ctx context.Context,
+	run func(*Check, context.Context, partial, marks.Plan) (marks.Results, error)) error {
 	begin := time.Now()
 	partials, err := partialsOf(k.Course, k.Lab)
 	if err != nil {
@@ -39,12 +54,8 @@ func (k *Check) parts(ctx context.Context) error {
 	results := make([]marks.Results, len(partials))
 	var group errgroup.Group
 	for i, p := range partials {
-		group.Go(func() error {
-			files, err := withParts(k.Course, k.Lab, p.parts)
-			if err == nil {
-				name := "parts-" + strings.Join(p.parts, "-")
-				results[i], err = plain.runSuite(ctx, name, files, k.Lab.Hidden(), p.tests, plan, groupSize)
-			}
+		group.Go(func() (err error) {
+			results[i], err = run(&plain, ctx, p, plan)
 			return err
 		})
 	}

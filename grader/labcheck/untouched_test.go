@@ -30,7 +30,7 @@ func TestCostlyUntouchedParts(t *testing.T) {
 			check := checkOf(t, course, new(strings.Builder))
 			check.Lab = course.Labs[i].Plain()
 			check.slots = runner.NewSlots(check.Jobs)
-			shared := buildPrerequisites(t, check)
+			shared := unfinishedPrograms(t, course, &course.Labs[i]).suite
 			suites := make(map[string]*runner.Suite) // by variant, because a variant may lack several parts
 			suiteOf := func(t *testing.T, c Combination) *runner.Suite {
 				name := format.Slug(c.Name())
@@ -59,28 +59,6 @@ func TestCostlyUntouchedParts(t *testing.T) {
 			}
 		})
 	}
-}
-
-// buildPrerequisites returns a shared suite with a program for each part, which has only that part's prerequisites.
-func buildPrerequisites(t *testing.T, check *Check) *runner.Suite {
-	reader := newStageReader(t, check.Course, check.Lab)
-	programs := make(map[string]map[string][]byte)
-	for _, part := range check.Lab.Parts {
-		programs[part.Name] = withBodies(t, reader.reference, bodiesIn(t, prerequisitesOf(t, check.Course, check.Lab, part)))
-	}
-	suite, shared, err := check.Course.BuildShared(check.Lab, reader.reference, programs, check.Lab.Hidden(), t.TempDir())
-	require.NoError(t, err)
-	require.Len(t, shared, len(programs))
-	writeOnlyDiagrams(t, suite)
-	return suite
-}
-
-// writeOnlyDiagrams makes a suite's failing runs leave the same files as in a grading. Writing the other formats of their
-// traces would take a fifth of the time.
-func writeOnlyDiagrams(t *testing.T, suite *runner.Suite) {
-	bin, err := suite.Binary(t.Context(), false)
-	require.NoError(t, err)
-	bin.Order.OnlyDiagram = true
 }
 
 // prerequisitesOf returns the reference with only the parts that a part and its tests build on.
