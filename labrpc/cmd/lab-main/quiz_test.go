@@ -172,7 +172,8 @@ func TestPageWithoutQuestions(t *testing.T) {
 
 func TestErrorIsNotBlamedOnTooFewQuestions(t *testing.T) {
 	var out bytes.Buffer
-	term := &examiner{session: sessionIn("", &out), questions: 3, waitForMaker: func() error { return io.ErrShortWrite }}
+	term := &examiner{session: sessionIn("", &out), questions: 3}
+	term.waitForMaker = func() error { return io.ErrShortWrite }
 	questions := make(chan quiz.Question)
 	close(questions)
 	require.NoError(t, term.writePage(t.Context(), filepath.Join(t.TempDir(), "quiz.html"), questions))
