@@ -26,7 +26,15 @@ func TestMain(m *testing.M) {
 	// The settings of the instructor who runs the tests must not change their results.
 	os.Setenv("DISTLABS_NO_SETTINGS", "1")
 	os.Unsetenv(store.AddressVariable)
-	testscript.Main(m, map[string]func(){"grader": main})
+	testscript.Main(m, map[string]func(){"grader": main, "plain-grader": mainWithoutRaces})
+}
+
+// mainWithoutRaces is the grader without runs under the race detector, for scripts that would only repeat them.
+func mainWithoutRaces() {
+	for i := range labs {
+		labs[i] = *labs[i].Plain()
+	}
+	main()
 }
 
 // TestScripts runs the commands that need the real course. The scripts in cli/testdata test all others.
