@@ -5,6 +5,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -89,10 +90,9 @@ func TestCostlyPausesCostNoPoints(t *testing.T) {
 	require.NoError(t, err)
 	files, err := r.Apply(reference)
 	require.NoError(t, err)
-	notes := notesOfSchedules(t, lab, files, "TestRandomSchedules", 100)
-	require.True(t, slices.ContainsFunc(notes, func(n result.Note) bool {
+	requireNote(t, lab, files, "TestRandomSchedules", 100, func(n result.Note) bool {
 		return n.Rule == "OneVotePerTerm" && strings.Contains(n.Text, "the goroutine of RequestVote stopped")
-	}))
+	})
 }
 
 // The generated runs with pauses find mistakes that need a rare input at the right moment. In a grading, the mistake
@@ -134,28 +134,36 @@ func TestCostlyGeneratedPausesFindMutants(t *testing.T) {
 		require.NoError(t, err)
 		files, err := r.Apply(reference)
 		require.NoError(t, err)
-		notes := notesOfSchedules(t, lab, files, "TestRandomSchedules4A", 20)
-		require.True(t, slices.ContainsFunc(notes, func(n result.Note) bool {
+		requireNote(t, lab, files, "TestRandomSchedules4A", 20, func(n result.Note) bool {
 			return strings.Contains(n.Text, "TestFurtherGeneratedWithPauses4A")
-		}), notes)
+		})
 	})
 }
 
-// notesOfSchedules grades a program by the tests whose names begin with prefix. All runs must pass.
-func notesOfSchedules(t *testing.T, lab *marks.Lab, files map[string][]byte, prefix string, runs int) (notes []result.Note) {
+// requireNote grades a program by the tests whose names begin with prefix, until a run has a certain note. All runs must
+// pass.
+func requireNote(t *testing.T, lab *marks.Lab, files map[string][]byte, prefix string, runs int, isIt func(result.Note) bool) {
 	course := theCourse(t)
 	suite, err := course.Build(lab.Plain(), intake.Of("solution", files), lab.Hidden(), t.TempDir())
 	require.NoError(t, err)
 	tests := slices.DeleteFunc(slices.Collect(lab.Tests()), func(test marks.Test) bool {
 		return !strings.HasPrefix(test.Name, prefix)
 	})
-	results, err := course.RunTests(t.Context(), suite, tests, marks.Plan{Runs: runs, Salt: "test"}, runner.NewSlots(2))
+	var isFound atomic.Bool
+	plan := marks.Plan{Runs: runs, Salt: "test", Enough: func(o marks.Outcome) bool {
+		if slices.ContainsFunc(o.Notes, isIt) {
+			isFound.Store(true)
+		}
+		return isFound.Load()
+	}}
+	results, err := course.RunTests(t.Context(), suite, tests, plan, runner.NewSlots(2))
 	require.NoError(t, err)
+	var notes []result.Note
 	for _, o := range slices.Concat(slices.Collect(maps.Values(results))...) {
 		require.Equal(t, marks.Pass, o.Verdict, o.Line())
 		notes = append(notes, o.Notes...)
 	}
-	return notes
+	require.True(t, slices.ContainsFunc(notes, isIt), notes)
 }
 
 func hasPause(steps []explore.Step) bool {
