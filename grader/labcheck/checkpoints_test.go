@@ -44,7 +44,7 @@ func TestCostlyCheckpoints(t *testing.T) {
 					require.Equal(t, inHandouts[part.Name], checkpointsOf(stages[part.Name]),
 						"each checkpoint in the handout needs a recipe in testdata/steps/%s that names the same tests",
 						part.Name)
-					checkCheckpoints(t, suite, stages[part.Name])
+					checkCheckpoints(t, lab, suite, stages[part.Name])
 				})
 			}
 		})
@@ -52,7 +52,7 @@ func TestCostlyCheckpoints(t *testing.T) {
 }
 
 // checkCheckpoints runs the tests of a part's checkpoints on its stages.
-func checkCheckpoints(t *testing.T, suite *runner.Suite, stages []stage) {
+func checkCheckpoints(t *testing.T, lab *marks.Lab, suite *runner.Suite, stages []stage) {
 	previous := stages[0]
 	existing, err := stageBinary(t, suite, previous, false).List(t.Context())
 	require.NoError(t, err)
@@ -72,7 +72,7 @@ func checkCheckpoints(t *testing.T, suite *runner.Suite, stages []stage) {
 				t.Logf("%s fails %s", previous.name, failure)
 			}
 		}
-		assert.Empty(t, failureForStudents(t, after, s.checkpoint), "%s needs a later step", s.name)
+		assert.Empty(t, failureForStudents(t, lab, after, s.checkpoint), "%s needs a later step", s.name)
 		if len(earlier) > 0 {
 			assert.Empty(t, firstFailure(t, after, earlier, nil), "%s fails an earlier checkpoint", s.name)
 		}

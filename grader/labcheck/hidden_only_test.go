@@ -165,7 +165,7 @@ func foundBy(t *testing.T, lab *marks.Lab, bin testprocess.Binary, public map[st
 func searchAsStudent(t *testing.T, lab *marks.Lab, bin testprocess.Binary, public map[string]bool, m recipe.Mutant) finding {
 	named := slices.DeleteFunc(slices.Clone(m.CaughtBy), func(test string) bool { return !public[test] })
 	if len(named) > 0 {
-		if found := failureForStudents(t, bin, named); found.text != "" {
+		if found := failureForStudents(t, lab, bin, named); found.text != "" {
 			return found
 		}
 	}
@@ -189,15 +189,23 @@ func searchAsStudent(t *testing.T, lab *marks.Lab, bin testprocess.Binary, publi
 	if isHiddenOnly(m) {
 		return firstFailure(t, bin, tests, nil)
 	}
-	return failureForStudents(t, bin, tests)
+	return failureForStudents(t, lab, bin, tests)
 }
 
-// failureForStudents is like firstFailure, with each test's default seed and then with otherSeeds.
-func failureForStudents(t *testing.T, bin testprocess.Binary, tests []string) finding {
-	if found := firstFailure(t, bin, tests, nil); found.text != "" {
+// failureForStudents is like firstFailure, with each test's default seed and then with otherSeeds. As in "lab test", the
+// slowest tests get no other seeds.
+func failureForStudents(t *testing.T, lab *marks.Lab, bin testprocess.Binary, tests []string) finding {
+	found := firstFailure(t, bin, tests, nil)
+	repeated := slices.DeleteFunc(slices.Clone(tests), func(test string) bool { return isTooSlowToRepeat(lab, test) })
+	if found.text != "" || len(repeated) == 0 {
 		return found
 	}
-	return firstFailure(t, bin, tests, otherSeeds)
+	return firstFailure(t, bin, repeated, otherSeeds)
+}
+
+// isTooSlowToRepeat reports whether "lab test" and the grader spare a test the race detector and most seeds.
+func isTooSlowToRepeat(lab *marks.Lab, test string) bool {
+	return !labcourse.Find(lab.Dir).SeeksRaces(test)
 }
 
 // A finding is a run that has failed. It is the zero value if all tests have passed.
