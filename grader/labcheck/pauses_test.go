@@ -1,7 +1,6 @@
 package labcheck
 
 import (
-	"maps"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -9,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"distlabs/grader/intake"
@@ -151,6 +151,7 @@ func requireNote(t *testing.T, lab *marks.Lab, files map[string][]byte, prefix s
 	})
 	var isFound atomic.Bool
 	plan := marks.Plan{Runs: runs, Salt: "test", Enough: func(o marks.Outcome) bool {
+		assert.Equal(t, marks.Pass, o.Verdict, o.Line())
 		if slices.ContainsFunc(o.Notes, isIt) {
 			isFound.Store(true)
 		}
@@ -158,12 +159,11 @@ func requireNote(t *testing.T, lab *marks.Lab, files map[string][]byte, prefix s
 	}}
 	results, err := course.RunTests(t.Context(), suite, tests, plan, runner.NewSlots(2))
 	require.NoError(t, err)
-	var notes []result.Note
-	for _, o := range slices.Concat(slices.Collect(maps.Values(results))...) {
-		require.Equal(t, marks.Pass, o.Verdict, o.Line())
-		notes = append(notes, o.Notes...)
+	for _, outcomes := range results { // Enough isn't asked about a run that ends a test anyway
+		last := outcomes[len(outcomes)-1]
+		require.Equal(t, marks.Pass, last.Verdict, last.Line())
 	}
-	require.True(t, slices.ContainsFunc(notes, isIt), notes)
+	require.True(t, isFound.Load(), "no run has the note")
 }
 
 func hasPause(steps []explore.Step) bool {
