@@ -20,6 +20,7 @@ import (
 // An endless loop has no short run, but gets the last changes of the student's variables.
 // It drops the files of this failure if a run with a lower number failed in the same way, because the report shows
 // only the first. made holds the test's other runs, which need not have been executed in the order of their numbers.
+// It also drops them in a skipped bonus part, whose failures the report doesn't show at all.
 func (w *chunkWork) keepArtifacts(ctx context.Context, run marks.Run, o *marks.Outcome,
 	made map[int]marks.Outcome) error {
 	shown := false
@@ -41,7 +42,7 @@ func (w *chunkWork) keepArtifacts(ctx context.Context, run marks.Run, o *marks.O
 				return err
 			}
 		}
-		if shown && i == 0 {
+		if i == 0 && (shown || w.task.isSkipped(run.Test)) {
 			f.Trace = ""
 			f.Files = nil
 		}

@@ -28,3 +28,22 @@ func TestTheFailureThatTheReportShowsKeepsItsDiagram(t *testing.T) {
 		require.Equal(t, isShown, o.Failures[0].Trace != "", number)
 	}
 }
+
+func TestASkippedBonusPartKeepsNoDiagram(t *testing.T) {
+	db, err := store.Open(t.Context(), filepath.Join(t.TempDir(), "grader.db"), store.Work)
+	require.NoError(t, err)
+	defer db.Close()
+	part := func(name string, isBonus bool) marks.Part {
+		return marks.Part{Name: name, Bonus: isBonus, Tests: []marks.Test{{Name: "Test" + name}}}
+	}
+	lab := marks.Lab{Parts: []marks.Part{part("0A", false), part("0B", true), part("0C", true)}}
+	w := &chunkWork{Runner: &Runner{Store: db}, task: &Task{Labs: []marks.Lab{lab}, Unwritten: []string{"0A", "0B"}}}
+	failure := marks.Failure{Cause: marks.CauseAssert, Trace: filepath.Join(t.TempDir(), "trace.html")}
+	require.NoError(t, os.WriteFile(failure.Trace, []byte("a diagram"), 0o644))
+	for test, isKept := range map[string]bool{"Test0A": true, "Test0B": false, "Test0C": true} {
+		var o marks.Outcome
+		o.Fail(failure)
+		require.NoError(t, w.keepArtifacts(t.Context(), marks.Run{Test: marks.Test{Name: test}}, &o, nil))
+		require.Equal(t, isKept, o.Failures[0].Trace != "", test)
+	}
+}

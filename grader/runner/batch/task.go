@@ -69,10 +69,20 @@ func (g *Grading) task(sources string, p *prepared, lab *marks.Lab) *Task {
 
 // isUnwritten reports whether a test belongs to a part that the student has not begun.
 func (t *Task) isUnwritten(test marks.Test) bool {
-	isTest := func(other marks.Test) bool { return other.Name == test.Name }
-	return slices.ContainsFunc(t.lab().Parts, func(p marks.Part) bool {
-		return slices.Contains(t.Unwritten, p.Name) && slices.ContainsFunc(p.Tests, isTest)
-	})
+	return slices.Contains(t.Unwritten, t.partOf(test).Name)
+}
+
+// isSkipped reports whether a test belongs to a bonus part that the student has not begun.
+func (t *Task) isSkipped(test marks.Test) bool { return t.isUnwritten(test) && t.partOf(test).Bonus }
+
+// partOf returns a test's part, or the zero value.
+func (t *Task) partOf(test marks.Test) marks.Part {
+	for _, p := range t.lab().Parts {
+		if slices.ContainsFunc(p.Tests, func(other marks.Test) bool { return other.Name == test.Name }) {
+			return p
+		}
+	}
+	return marks.Part{}
 }
 
 // readTask reads a task from the store.
