@@ -48,7 +48,7 @@ func TestTheRowsOfTheSumAddUp(t *testing.T) {
 		require.NoError(t, err)
 
 		var page strings.Builder
-		require.NoError(t, pages.ExecuteTemplate(&page, "sum", gradeView{Grade: g, Page: &gradePage{Report: new(Report)}}))
+		require.NoError(t, pages().ExecuteTemplate(&page, "sum", gradeView{Grade: g, Page: &gradePage{Report: new(Report)}}))
 		text := textOf(func(p printer) { writeSum(g, p) })
 		for _, rows := range [][][]string{
 			sumCell.FindAllStringSubmatch(html.UnescapeString(page.String()), -1),

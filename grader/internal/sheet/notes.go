@@ -3,7 +3,6 @@ package sheet
 import (
 	"regexp"
 	"slices"
-	"strings"
 )
 
 // Unlike the lists in harmless.go, these words name the dangerous cases, so a refusal in other words goes unnoticed.
@@ -20,8 +19,8 @@ const (
 var (
 	alwaysRefuses  = anyWord(`revoked unapproved (not|never|.*n['’]t).(yet.|been.)?(approved|granted|accepted) no.extension`)
 	mayRefuse      = anyWord(refusalWords)
-	refusesRequest = regexp.MustCompile(`(?i)(^|\pP|\b(but|then|and)\b)\s*((` + strings.Join(strings.Fields(aboutRequest), "|") +
-		`)\s+)*(` + strings.Join(strings.Fields(refusalWords), "|") + `|cancell?ed)(\PL|$)`)
+	refusesRequest = patternOf(`(?i)(^|\pP|\b(but|then|and)\b)\s*(` + oneOf(aboutRequest) + `\s+)*` +
+		oneOf(refusalWords+` cancell?ed`) + `(\PL|$)`)
 	grants = anyWord(`approved granted genehmigt bewilligt aprobad[oa] approuvée? accordée?
 		approvat[oa] aprovad[oa] goedgekeurd одобрено`)
 	labNumber = regexp.MustCompile(`(?i)\blab[ #_-]?(\d+)`)
