@@ -28,8 +28,13 @@ func (r *Release) originals() error {
 	var data bytes.Buffer
 	archive := zip.NewWriter(&data)
 	// The output of compress/flate depends on the version of Go, and the same commit must give the same bytes.
+	compressor, err := flate.NewWriter(nil, flate.DefaultCompression)
+	if err != nil {
+		return err
+	}
 	archive.RegisterCompressor(zip.Deflate, func(w io.Writer) (io.WriteCloser, error) {
-		return flate.NewWriter(w, flate.DefaultCompression)
+		compressor.Reset(w)
+		return compressor, nil
 	})
 	for _, name := range stored.paths() {
 		w, err := archive.Create(name)
