@@ -12,6 +12,7 @@ import (
 
 	"distlabs/grader/release"
 	"distlabs/grader/runner"
+	"distlabs/grader/runner/batch"
 	"distlabs/grader/runner/runnertest"
 	"distlabs/grader/runner/store"
 	"distlabs/grader/sandbox"
@@ -26,11 +27,13 @@ func TestMain(m *testing.M) {
 	// The settings of the instructor who runs the tests must not change their results.
 	os.Setenv("DISTLABS_NO_SETTINGS", "1")
 	os.Unsetenv(store.AddressVariable)
-	testscript.Main(m, map[string]func(){"grader": main, "plain-grader": mainWithoutRaces})
+	testscript.Main(m, map[string]func(){"grader": main, "plain-grader": plainMain})
 }
 
-// mainWithoutRaces is the grader without runs under the race detector, for scripts that would only repeat them.
-func mainWithoutRaces() {
+// plainMain is the grader without runs under the race detector or long searches for short runs. It is for scripts that
+// would only repeat them.
+func plainMain() {
+	batch.SearchBudget /= 100
 	for i := range labs {
 		labs[i] = *labs[i].Plain()
 	}

@@ -33,6 +33,9 @@ const (
 	longestLine = 500 // bytes
 )
 
+// SearchBudget is the cost of a search, in events. A test that grades the same failures many times lowers it.
+var SearchBudget = order.ShortBudget
+
 // shorten adds a short run that violates the same rule, and the student's variables, to f, unless this Runner has
 // already found such a run for the submission. A generated run is already short, so only the variables are added.
 // Nothing is added in a part that the student has not begun.
@@ -89,7 +92,7 @@ func (w *chunkWork) shorten(ctx context.Context, run marks.Run, f *marks.Failure
 // found, if any.
 func (w *chunkWork) search(ctx context.Context, bin *runner.Binary, run marks.Run, f *marks.Failure) error {
 	limited := withSearchTime(bin)
-	limited.Order.Shrink = order.ShortBudget
+	limited.Order.Shrink = SearchBudget
 	limited.Order.Enumerations = w.task.Enumerations
 	dir := fmt.Sprintf("%s-short-%s", bin.Path, run.Test.Name)
 	for range repetitions {
