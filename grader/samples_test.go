@@ -176,7 +176,7 @@ func TestCostlyAServiceOnABadRaft(t *testing.T) {
 	require.NoError(t, err)
 	test, err := lab.Test("TestOneClient5A")
 	require.NoError(t, err)
-	some := *lab
+	some := *lab.Plain()
 	some.Parts = []marks.Part{{Name: "5A", Tests: []marks.Test{test}}}
 	_, files, err := recipe.Submission(course, lab, "samples/class/lab5-kvraft/eve.txtar")
 	require.NoError(t, err)

@@ -76,6 +76,7 @@ func costTableOf(t *testing.T, course *runner.Course, lab *marks.Lab, name, vari
 	sub, err := course.Complete(program.Name(), program.Files, lab)
 	require.NoError(t, err)
 	suite := suiteOnce(t, course, lab, lab.Hidden(), sub.Files, nil).Solution(program.Name(), t.TempDir())
+	suite.Lab = lab.Plain()
 	results, err := course.RunTests(t.Context(), suite, []marks.Test{test}, marks.Plan{Runs: 1}, runner.NewSlots(1))
 	require.NoError(t, err)
 	return results[name][0].Costs

@@ -25,10 +25,18 @@ type unfinished struct {
 	partials map[string]map[string][]byte // the original files of each [partial] that the binary contains, by its name
 }
 
-// onlyDiagrams holds a *sync.Once for each suite of [unfinishedPrograms].
-var onlyDiagrams sync.Map
+var (
+	unfinishedMu    sync.Mutex
+	unfinishedByLab = make(map[string]unfinished)
+)
 
+// unfinishedPrograms prepares each lab once, so callers must not change the result.
 func unfinishedPrograms(t *testing.T, course *runner.Course, lab *marks.Lab) unfinished {
+	unfinishedMu.Lock()
+	defer unfinishedMu.Unlock()
+	if u, ok := unfinishedByLab[lab.Dir]; ok {
+		return u
+	}
 	reader := newStageReader(t, course, lab)
 	u := unfinished{work: readPartialWork(t, reader), partials: make(map[string]map[string][]byte)}
 	programs := maps.Clone(u.work.programs)
@@ -48,8 +56,8 @@ func unfinishedPrograms(t *testing.T, course *runner.Course, lab *marks.Lab) unf
 	shared := suiteOnce(t, course, lab.Plain(), lab.Hidden(), reader.reference, programs)
 	require.ElementsMatch(t, slices.Collect(maps.Keys(programs)), shared.names, "recipes may only edit function bodies")
 	u.suite = shared.Suite
-	once, _ := onlyDiagrams.LoadOrStore(u.suite, new(sync.Once))
-	once.(*sync.Once).Do(func() { writeOnlyDiagrams(t, u.suite) })
+	writeOnlyDiagrams(t, u.suite)
+	unfinishedByLab[lab.Dir] = u
 	return u
 }
 
