@@ -56,7 +56,7 @@ func unfinishedPrograms(t *testing.T, course *runner.Course, lab *marks.Lab) unf
 	shared := suiteOnce(t, course, lab.Plain(), lab.Hidden(), reader.reference, programs)
 	require.ElementsMatch(t, slices.Collect(maps.Keys(programs)), shared.names, "recipes may only edit function bodies")
 	u.suite = shared.Suite
-	writeOnlyDiagrams(t, u.suite)
+	u.suite.Recording.NoDiagram = true
 	unfinishedByLab[lab.Dir] = u
 	return u
 }
@@ -112,12 +112,4 @@ func compiles(ctx context.Context, k *Check, files map[string][]byte, dir string
 		return fmt.Errorf("%w\n%s", err, out)
 	}
 	return nil
-}
-
-// writeOnlyDiagrams makes a suite's failing runs leave the same files as in a grading. Writing the other formats of their
-// traces would take a fifth of the time.
-func writeOnlyDiagrams(t *testing.T, suite *runner.Suite) {
-	bin, err := suite.Binary(t.Context(), false)
-	require.NoError(t, err)
-	bin.Order.OnlyDiagram = true
 }

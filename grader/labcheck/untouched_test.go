@@ -37,7 +37,6 @@ func TestCostlyUntouchedParts(t *testing.T) {
 				if suites[name] == nil {
 					suite, _, err := check.build(t.Context(), name, c.Files, check.Lab.Hidden(), plan)
 					require.NoError(t, err)
-					writeOnlyDiagrams(t, suite)
 					suites[name] = suite
 				}
 				return suites[name]

@@ -33,7 +33,8 @@ import (
 // A Suite is a test suite that is compiled with one submission. It builds its two binaries, a plain one
 // and one with the race detector, when they are first needed.
 type Suite struct {
-	Lab *marks.Lab // the lab with the student's files; callers may replace it before the first build
+	Lab       *marks.Lab      // the lab with the student's files; callers may replace it before the first build
+	Recording order.Recording // what its runs record; callers may set it before the first build
 
 	course   *Course
 	name     string // the path of the package, relative to the course
@@ -186,7 +187,7 @@ func (s *Suite) result(ctx context.Context, to, output string, err error) (*Bina
 	rejection := new(marks.Rejection)
 	switch {
 	case err == nil:
-		return &Binary{Path: to, Lab: s.Lab, Dir: s.course.Path(s.name)}, nil
+		return &Binary{Path: to, Lab: s.Lab, Dir: s.course.Path(s.name), Order: order.Order{Recording: s.Recording}}, nil
 	case errors.As(err, &rejection) && ctx.Err() == nil:
 		return nil, rejection
 	case !errors.Is(err, errDoesNotCompile) || ctx.Err() != nil:
@@ -222,7 +223,7 @@ func blamesCode(output string, labs []string) bool {
 // Go returns a go command that runs in the course's folder, outside the sandbox. It uses the first go in
 // PATH, which does not download another version of itself.
 func (c *Course) Go(ctx context.Context, args ...string) *exec.Cmd {
-	cmd := exec.CommandContext(ctx, c.goProgram(), args...)
+	cmd := exec.CommandContext(ctx, "go", args...)
 	cmd.Dir, cmd.Env = c.Root, c.goEnvironment()
 	return cmd
 }

@@ -20,6 +20,7 @@ const (
 	enumsVariable       = "DISTLABS_ENUMERATIONS"
 	floodsVariable      = "DISTLABS_FLOODS"
 	longVariable        = "DISTLABS_KEEP_LONG"
+	noDiagramVariable   = "DISTLABS_NO_DIAGRAM"
 	onlyDiagramVariable = "DISTLABS_ONLY_DIAGRAM"
 	seedVariable        = "DISTLABS_GRADED_SEEDS" // for the grader, because other accounts can read a command line
 )
@@ -66,6 +67,7 @@ func (o Order) Env() (env []string) {
 	add(o.Floods, floodsVariable, 1)
 	add(o.Long, longVariable, 1)
 	add(o.OnlyDiagram, onlyDiagramVariable, 1)
+	add(o.NoDiagram, noDiagramVariable, 1)
 	enums, _ := json.Marshal(o.Enumerations) // it contains only strings
 	add(len(o.Enumerations) > 0, enumsVariable, string(enums))
 	return env
@@ -144,6 +146,7 @@ func (o *Order) readSurroundings(flags *flag.FlagSet) {
 	o.Floods = os.Getenv(floodsVariable) != ""
 	o.Long = os.Getenv(longVariable) != ""
 	o.OnlyDiagram = os.Getenv(onlyDiagramVariable) != ""
+	o.NoDiagram = os.Getenv(noDiagramVariable) != ""
 	_ = json.Unmarshal([]byte(os.Getenv(enumsVariable)), &o.Enumerations) // without them, a history shows numbers
 }
 
