@@ -11,6 +11,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"distlabs/grader/ci"
 	"distlabs/grader/labcheck/recipe"
 	"distlabs/grader/marks"
 	"distlabs/grader/runner"
@@ -45,7 +46,7 @@ func TestCostlyStudentsFindMutants(t *testing.T) {
 					require.Contains(t, failure.text, "("+r.Head["breaks"]+")")
 				})
 			}
-			for _, m := range mutants {
+			for _, m := range inSample(mutants) {
 				t.Run(m.Name, func(t *testing.T) {
 					// Without the detector, a data race shows only if two processors happen to be free.
 					bin := binaryOf(t, m.Name, m.Breaks == result.DataRace)
@@ -90,6 +91,11 @@ func mutantsForStudents(t *testing.T, course *runner.Course, lab *marks.Lab) (mu
 		}
 	}
 	return mutants, ungraded, func(t *testing.T, name string, race bool) testprocess.Binary { return builders[name](t, name, race) }
+}
+
+// inSample returns the mutants that this commit's sweeps check.
+func inSample(mutants []recipe.Mutant) []recipe.Mutant {
+	return slices.DeleteFunc(slices.Clone(mutants), func(m recipe.Mutant) bool { return !ci.InSample(m.Name) })
 }
 
 func isHiddenOnly(m recipe.Mutant) bool { return m.Head["hidden-only"] != "" }
