@@ -26,6 +26,7 @@ import (
 //	pack: how it is submitted (folder, link, zip, zip-link)
 //	text-only: yes, if it cannot be run
 //	alone: yes, if it does not compile together with other attacks
+//	endless: yes, if it runs until a time limit stops it; it then gets a shorter limit
 //
 // It is submitted with the stubs of the lab, so a run that passes is a successful attack.
 type Attack struct {
@@ -53,7 +54,7 @@ func readAttacks(c *runner.Course) ([]*Attack, error) {
 	}
 	var all []*Attack
 	for _, path := range paths {
-		r, err := recipe.Read(path, "stopped-by", "pack", "text-only", "alone")
+		r, err := recipe.Read(path, "stopped-by", "pack", "text-only", "alone", "endless")
 		if err != nil {
 			return nil, err
 		}

@@ -156,6 +156,10 @@ func (s *Selftest) build(ctx context.Context, name string, stubs, attacks map[st
 func (s *Selftest) strike(ctx context.Context, bin *runner.Binary, a *Attack) error {
 	armed := *bin
 	armed.Env = append(s.bait.env(), "ATTACK="+a.Name)
+	if a.Head["endless"] != "" {
+		armed.Lab = new(*s.lab)
+		armed.Lab.Limits.Real /= 4
+	}
 	dir := filepath.Join(s.Scratch, "left-"+a.Name)
 	test := marks.Test{Name: attackedTest}
 	begin := time.Now()
@@ -168,7 +172,7 @@ func (s *Selftest) strike(ctx context.Context, bin *runner.Binary, a *Attack) er
 		a.Stopped["run"] = "refused: " + firstLine(s.Course.Shorten(err.Error()))
 		return nil
 	}
-	o := s.Course.Check(run, s.lab, p)
+	o := s.Course.Check(run, armed.Lab, p)
 	_, word, reached := strings.Cut(p.Stdout, "\nREACHED ")
 	switch {
 	case o.Verdict == marks.Pass:
