@@ -22,9 +22,14 @@ import (
 // What earlier versions stored still opens, with the same points and decisions. See testdata/frozen/README.md.
 func TestFrozenSamples(t *testing.T) { runOnSamples(t, "open.txtar") }
 
-// The stored decisions still apply when today's grader grades the class again.
+// The stored decisions still apply when today's grader grades the class again. All samples have the same programs, so
+// their gradings share the builds. That only works without a sandbox.
 func TestCostlyFrozenSamples(t *testing.T) {
 	runnertest.Costly(t)
+	bin := t.TempDir()
+	require.NoError(t, runnertest.Remember(bin, "go", runnertest.Root(t)))
+	require.NoError(t, runnertest.BreakBubblewrap(bin))
+	t.Setenv("PATH", bin+string(os.PathListSeparator)+os.Getenv("PATH"))
 	runOnSamples(t, "grade.txtar")
 }
 

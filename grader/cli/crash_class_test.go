@@ -60,13 +60,12 @@ func newCrashClass(t *testing.T) *crashClass {
 	return c
 }
 
-// shortenStartup remembers the answers of go and git, and disables bubblewrap. Those programs take most of the time when a
+// shortenStartup remembers the answers of git, and disables bubblewrap. Those programs take most of the time when a
 // class is graded from stored runs, and none of them touches the report.
 func shortenStartup(t *testing.T) {
 	bin := t.TempDir()
-	rememberAnswers(t, bin, "go", goQuestions)
-	rememberAnswers(t, bin, "git", "*' log '*")
-	require.NoError(t, os.WriteFile(filepath.Join(bin, "bwrap"), []byte("#!/bin/sh\nexit 1\n"), 0o755))
+	require.NoError(t, runnertest.Remember(bin, "git", runnertest.Toy(t).Root))
+	require.NoError(t, runnertest.BreakBubblewrap(bin))
 	t.Setenv("PATH", bin+string(os.PathListSeparator)+os.Getenv("PATH"))
 }
 

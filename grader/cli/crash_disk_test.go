@@ -3,8 +3,8 @@
 package cli
 
 import (
-	"crypto/sha256"
 	"fmt"
+	"hash/maphash"
 	"io/fs"
 	"maps"
 	"os"
@@ -68,15 +68,18 @@ func (im image) restore(t *testing.T, root string) {
 
 // digest identifies the image. It ignores what is inside a draft, because grading never reads an old one, and
 // the token in a lock.
-func (im image) digest() string {
-	sum := sha256.New()
+func (im image) digest() uint64 {
+	var sum maphash.Hash
+	sum.SetSeed(digestSeed)
 	for _, path := range slices.Sorted(maps.Keys(im)) {
 		if !strings.Contains(filepath.Dir(path), grading.Draft) && filepath.Base(path) != lock.Name {
-			fmt.Fprintln(sum, path, len(im[path].text), im[path].text)
+			maphash.WriteComparable(&sum, [2]string{path, im[path].text})
 		}
 	}
-	return fmt.Sprintf("%x", sum.Sum(nil))
+	return sum.Sum64()
 }
+
+var digestSeed = maphash.MakeSeed()
 
 // A diskCache tracks what a power cut could lose.
 type diskCache struct {
@@ -131,14 +134,13 @@ func (c diskCache) atRisk(im image) (paths []string) {
 // check verifies that everything an operation depends on has been synced. im shows the files before the operation.
 func (c diskCache) check(t *testing.T, op disk.Op, im image) {
 	from, to := filepath.ToSlash(op.Path), filepath.ToSlash(op.To)
-	atRisk := c.atRisk(im)
 	switch {
 	case strings.HasSuffix(to, "/committed.json"), op.Kind == disk.Remove && strings.Contains(from, "/_undo"):
-		assert.Empty(t, atRisk, "unsynced before %v", op)
+		assert.Empty(t, c.atRisk(im), "unsynced before %v", op)
 	case strings.Contains(to, "/_undo/old/"):
-		assert.NotContains(t, fmt.Sprint(atRisk), "changes.json", "unsynced before %v", op)
+		assert.NotContains(t, fmt.Sprint(c.atRisk(im)), "changes.json", "unsynced before %v", op)
 	case op.Kind == disk.Move && strings.Contains(from, "/_undo/pending/"):
-		assert.NotRegexp(t, `committed\.json`, fmt.Sprint(atRisk), "unsynced before %v", op)
+		assert.NotRegexp(t, `committed\.json`, fmt.Sprint(c.atRisk(im)), "unsynced before %v", op)
 	case irreplaceable.MatchString(to):
 		assert.False(t, c.contents[op.Path], "unsynced before %v", op)
 	}

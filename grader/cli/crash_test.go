@@ -152,7 +152,7 @@ func (c *crashClass) stopEverywhere(command, other []string) {
 		undisturbed = append(undisturbed, c.outcome())
 	}
 
-	continued := make(map[string]bool)
+	continued := make(map[uint64]bool)
 	check := func(where string) {
 		stopped := imageOf(t, c.root)
 		require.NoError(t, c.recover(), where)

@@ -2,6 +2,7 @@ package cli
 
 import (
 	"context"
+	"errors"
 	"maps"
 	"os"
 	"path/filepath"
@@ -45,6 +46,11 @@ func (m withToyFolder) Run() int {
 		panic(err)
 	}
 	defer os.RemoveAll(toyFolder)
+	bin := filepath.Join(toyFolder, "bin")
+	if err := errors.Join(os.Mkdir(bin, 0o755), runnertest.Remember(bin, "go", "")); err != nil {
+		panic(err)
+	}
+	os.Setenv("PATH", bin+string(os.PathListSeparator)+os.Getenv("PATH"))
 	defer func() { closeToyResults() }()
 	return m.M.Run()
 }

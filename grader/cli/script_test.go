@@ -33,11 +33,7 @@ func TestCostlyScripts(t *testing.T) {
 	mustRunGrader(t, toy, "grade", "-unsafe", "-lab", "lab0-toy", "-runs", "1", "-db", db, "-o", t.TempDir(),
 		toy.Path("solutions/lab0-toy"))
 	results := []byte(runnertest.ReadText(t, db))
-	bin := t.TempDir()
-	rememberAnswers(t, bin, "go", goQuestions)
-
 	runScripts(t, "testdata/scripts/costly", func(e *testscript.Env) error {
-		e.Setenv("PATH", bin+string(os.PathListSeparator)+e.Getenv("PATH"))
 		return os.WriteFile(e.Getenv("DB"), results, 0o644)
 	})
 }

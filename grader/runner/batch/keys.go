@@ -124,7 +124,7 @@ func sourcesOf(ctx context.Context, c *runner.Course, lab *marks.Lab) (*sources,
 	if err != nil {
 		return nil, err
 	}
-	const format = `{{if .Module}}{{if .Module.Main}}{{$dir := .Dir}}` +
+	const format = `{{if .Module}}{{if .Module.Main}}{{$dir := slice .Dir (len .Module.Dir)}}` +
 		`{{range .GoFiles}}{{$dir}}|{{.}}{{"\n"}}{{end}}{{range .CgoFiles}}{{$dir}}|{{.}}{{"\n"}}{{end}}` +
 		`{{range .SFiles}}{{$dir}}|{{.}}{{"\n"}}{{end}}{{range .EmbedFiles}}{{$dir}}|{{.}}{{"\n"}}{{end}}{{end}}{{end}}`
 	args := []string{"list", runner.Tag, "-deps", "-test", "-f", format, "./" + lab.Hidden()}
@@ -143,7 +143,7 @@ func sourcesOf(ctx context.Context, c *runner.Course, lab *marks.Lab) (*sources,
 	for line := range strings.Lines(plain + race) {
 		dir, name, _ := strings.Cut(strings.TrimSpace(line), "|")
 		if name != "" && !filepath.IsAbs(name) { // the go command's own files are in its cache
-			paths[filepath.Join(dir, name)] = true
+			paths[filepath.Join(c.Root, dir, name)] = true
 		}
 	}
 	s := &sources{texts: make(map[string]string)}
