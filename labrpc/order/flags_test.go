@@ -12,7 +12,9 @@ import (
 
 // received returns the order that a process reads when it is given one.
 func received(t *testing.T, o Order) Order {
-	for _, name := range []string{callerVariable, floodsVariable, longVariable, noDiagramVariable, onlyDiagramVariable, seedVariable, "GOMAXPROCS"} {
+	for _, name := range []string{
+		callerVariable, floodsVariable, longVariable, noDiagramVariable, onlyDiagramVariable, seedVariable, "GOMAXPROCS",
+	} {
 		t.Setenv(name, "")
 	}
 	for _, setting := range o.Env() {

@@ -45,7 +45,7 @@ type Order struct {
 type Recording struct {
 	Files       string // the folder below which runs leave their files, or "" for no files
 	OnlyDiagram bool   // write a trace only as HTML, because the other formats can take longer than the run
-	NoDiagram   bool   // don't write it in any format, because the caller only needs the results
+	NoDiagram   bool   // write neither the diagram nor the other formats, because the caller only needs the results
 	Trace       string // the file that receives the events while they happen, or ""
 	Journal     string // the file with which the next process resumes if a generated run ends this one, or ""
 	Logs        bool   // print the lines of Env.Logf
