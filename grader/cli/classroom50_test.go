@@ -105,10 +105,12 @@ func (r *classroom50Run) grade(t *testing.T) (result classroom50Result) {
 	return result
 }
 
-// reuseBuilds replaces the bundle's course by a link to the place at which [inPlace] shows it.
+// reuseBuilds replaces the bundle's course by a link to the place at which [inPlace] shows it. It also removes the
+// release's version, because the simulator embeds it and would be compiled again.
 func (r *classroom50Run) reuseBuilds(t *testing.T) {
 	r.course = filepath.Join(t.TempDir(), "course")
 	require.NoError(t, os.Rename(filepath.Join(r.bundle, "course"), r.course))
+	require.NoError(t, os.Truncate(filepath.Join(r.course, "labrpc/simtest/version.txt"), 0))
 }
 
 func (r *classroom50Run) command(t *testing.T) *exec.Cmd {
