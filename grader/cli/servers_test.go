@@ -37,8 +37,7 @@ func TestCostlyCommandsWithServersStartAnotherProgram(t *testing.T) {
 	require.NoError(t, db.Close())
 	dir := t.TempDir()
 	program := filepath.Join(dir, "bin", "grader")
-	out, err := exec.Command("go", "build", "-o", program, "distlabs/grader").CombinedOutput()
-	require.NoError(t, err, string(out))
+	buildProgram(t, "./grader", program)
 	status := func() string {
 		cmd := exec.Command(program, "status", "-db", address)
 		cmd.Dir = dir
