@@ -36,7 +36,7 @@ func (c *Cast[S]) explore(s *explore.Scheduler) {
 		s.Offer(explore.Option{Name: sendAction, Node: node, Rate: 100, Do: func(string) { c.send(p) }})
 		s.Offer(explore.Option{
 			Name: receiveAction, Node: node, Rate: 200,
-			If: func() bool { return len(c.postedTo(p)) > 0 },
+			If: func() bool { return c.canReceive(p) },
 			Arg: func(r *rand.Rand) string {
 				if all := c.postedTo(p); len(all) > 0 {
 					return all[r.IntN(len(all))].String()
@@ -56,6 +56,13 @@ func (c *Cast[S]) explore(s *explore.Scheduler) {
 	s.Offer(explore.Option{Name: beginAction, Do: func(string) { c.Begin() }}) // only tests do this
 	s.Play(c.Net())
 	c.Frozen()
+}
+
+// canReceive reports whether [Cast.postedTo] has any messages. The scheduler asks before every step.
+func (c *Cast[S]) canReceive(process int) bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return slices.ContainsFunc(c.posted, func(m posted[S]) bool { return m.from != process })
 }
 
 // postedTo returns the messages that a process can receive: those of the others.
