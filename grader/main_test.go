@@ -30,10 +30,10 @@ func TestMain(m *testing.M) {
 	testscript.Main(m, map[string]func(){"grader": main, "plain-grader": plainMain})
 }
 
-// plainMain is the grader without runs under the race detector or long searches for short runs. It is for scripts that
+// plainMain is the grader without runs under the race detector or searches for short runs. It is for scripts that
 // would only repeat them.
 func plainMain() {
-	batch.SearchBudget /= 100
+	batch.SearchBudget = 0
 	for i := range labs {
 		labs[i] = *labs[i].Plain()
 	}

@@ -33,7 +33,7 @@ const (
 	longestLine = 500 // bytes
 )
 
-// SearchBudget is the cost of a search, in events. A test that grades the same failures many times lowers it.
+// SearchBudget is the cost of a search, in events. A test that grades the same failures many times sets it to 0.
 var SearchBudget = order.ShortBudget
 
 // shorten adds a short run that violates the same rule, and the student's variables, to f, unless this Runner has
