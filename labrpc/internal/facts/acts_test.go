@@ -88,6 +88,13 @@ func TestWhichActsAFailureShows(t *testing.T) {
 	}
 }
 
+func TestANodeThatIsListedTwiceIsShownOnce(t *testing.T) {
+	r := Run{Names: []string{"a"}, Nodes: []int{0}, IsWatched: true}
+	r.Changes = []fields.Group{{Changes: []fields.Change{{Field: "term", Old: "0", New: "1"}}}}
+	r.Failure = &result.Failure{Cause: result.Violation, Nodes: []int{0, 0}}
+	require.Len(t, r.Acts(), 1)
+}
+
 // A change that a node made once, long ago, must not give way to its routine.
 func TestRareActsComeEarly(t *testing.T) {
 	var acts []Act

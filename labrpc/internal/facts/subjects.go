@@ -47,7 +47,13 @@ func (r *Run) shownNodes() []int {
 func (r *Run) subjects() []int {
 	f := r.Failure
 	if len(f.Nodes) > 0 {
-		return f.Nodes
+		var listed []int
+		for _, node := range f.Nodes { // a checker that compares two events lists a node twice if it had both
+			if !slices.Contains(listed, node) {
+				listed = append(listed, node)
+			}
+		}
+		return listed
 	}
 	var atEvidence []int
 	for _, e := range r.Evidence {
